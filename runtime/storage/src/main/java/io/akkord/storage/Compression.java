@@ -13,14 +13,29 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
-/** How a file is compressed. Data that is cut off or damaged is an error, never fewer bytes. */
+/**
+ * Identifies, reads and writes compression formats. Truncated or damaged input always causes an exception instead of a
+ * shorter result.
+ *
+ * <pre>{@code
+ * Storage storage = Storage.unguarded();
+ * try (var in = Compression.open(storage, storage.stat("sales.csv.gz"))) {
+ *     in.transferTo(System.out);
+ * }
+ * }</pre>
+ */
 public enum Compression {
+    /** Leaves the data uncompressed. */
     NONE("", "(?!)"),
+    /** Uses gzip, with the extension {@code .gz}. */
     GZIP(".gz", "1f8b08"),
+    /** Uses Zstandard, with the extension {@code .zst}. */
     ZSTD(".zst", "28b52ffd|5.2a4d18"),
+    /** Uses bzip2, with the extension {@code .bz2}. */
     BZIP2(".bz2", "425a683[1-9](314159265359|177245385090)"),
+    /** Uses xz, with the extension {@code .xz}. */
     XZ(".xz", "fd377a585a00"),
-    /** An archive of exactly one file; only to read. */
+    /** Reads a ZIP archive that contains exactly one file. This format cannot be written. */
     ZIP(".zip", "504b(0304|0506)");
 
     private static final int HEAD_BYTES = 10;
@@ -34,43 +49,47 @@ public enum Compression {
         this.magic = Pattern.compile(magic);
     }
 
-    /** With its dot; empty for {@link #NONE}. */
+    /** Returns the file extension including the dot, or an empty string for {@link #NONE}. */
     public String ending() {
         return ending;
     }
 
-    /** By the ending alone. */
+    /** Returns the compression that a file name's extension indicates, or {@link #NONE}. Case is ignored. */
     public static Compression ofName(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return first(kind -> kind != NONE && lower.endsWith(kind.ending)).orElse(NONE);
     }
 
-    /** By the first bytes, else by the ending. */
+    /** Detects the compression of a file by reading its first bytes, and falls back to its extension. */
     public static Compression of(Storage storage, StoredFile file) throws IOException {
         return of(storage.read(file, 0, HEAD_BYTES), file.name());
     }
 
-    /** By the first bytes of a file, of which ten are enough, else by the ending of its name. */
+    /**
+     * Detects the compression from a file's first bytes, and falls back to the extension of its name.
+     *
+     * @param head the start of the file; ten bytes are sufficient
+     */
     public static Compression of(byte[] head, String name) {
         String hex = HexFormat.of().formatHex(head, 0, Math.min(head.length, HEAD_BYTES));
         return first(kind -> kind.magic.matcher(hex).lookingAt()).orElseGet(() -> ofName(name));
     }
 
-    /** {@code a.csv} for {@code a.csv.gz}. */
+    /** Removes the compression extension from a name, so {@code a.csv.gz} becomes {@code a.csv}. */
     public static String withoutEnding(String name) {
         return name.substring(0, name.length() - ofName(name).ending.length());
     }
 
-    /** The plain bytes of a file, compressed or not. */
+    /** Opens a file and decompresses it if necessary. The caller must close the stream. */
     public static InputStream open(Storage storage, StoredFile file) throws IOException {
         return of(storage, file)
                 .decompress(storage.open(file), Location.of(file.url()).toString());
     }
 
     /**
-     * The plain bytes; closing them closes the stream.
+     * Returns a stream of the decompressed bytes. Closing it also closes the underlying stream.
      *
-     * @param name of the file, for errors
+     * @param name the file name to use in error messages
      */
     public InputStream decompress(InputStream compressed, String name) throws IOException {
         return this == NONE
@@ -78,7 +97,13 @@ public enum Compression {
                 : new DecompressedStream(this, new BufferedInputStream(compressed, BUFFER_BYTES), name);
     }
 
-    /** Takes plain bytes; it must be closed, which closes the stream. */
+    /**
+     * Returns a stream that compresses the bytes written to it. The caller must close it, which also closes the
+     * underlying stream.
+     *
+     * @throws IOException if writing fails or an optional compression library is missing
+     * @throws IllegalArgumentException if this format is {@link #ZIP}
+     */
     public OutputStream compress(OutputStream out) throws IOException {
         try {
             return switch (this) {

@@ -16,28 +16,34 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * One writing of a folder by parts, which readers see complete or not at all.
+ * Coordinates tasks that write the files of one directory, so that Akkord's readers see either the complete output or
+ * none of it.
+ *
+ * <p>Writer tasks may crash or run twice. Each attempt writes its own files, and only the files passed to the commit
+ * become visible. The previous contents remain until the commit, so the directory may also be the input. All access is
+ * subject to {@code akkord.files.allow}.
  *
  * <pre>{@code
  * Task<OutputFolder> folder = OutputFolder.begin("out", false);
- * // each writer takes the folder, and returns List.of(folder.write("part-00007.csv", content))
- * Task<List<StoredFile>> files = OutputFolder.commit(folder, writers);
+ * Task<List<OutputFolder.Part>> writer =
+ *         folder.map(target -> List.of(target.write("part-0.txt", out -> out.write('a'))));
+ * List<StoredFile> files = akkord.compute(OutputFolder.commit(folder, List.of(writer)));
  * }</pre>
  *
- * <p>Writers may die or run twice: each try writes files of its own, and only those count that reach the commit. Until
- * then the old content stays, so it may be the input. All obeys {@code akkord.files.allow}.
- *
- * @param id tells this writing from others; drawn by a task, so that a graph has the same content in each submission
+ * @param url the absolute path or URL of the directory
+ * @param overwrite whether the commit may replace existing contents
+ * @param id the unique ID of this write; a task generates it, so that every submission of the graph is identical
  */
 public record OutputFolder(String url, boolean overwrite, String id) {
     /**
-     * A file that waits for the commit.
+     * Identifies a file that has been written but not yet committed.
      *
-     * @param name its path within the folder
-     * @param attempt tells it from other tries
+     * @param name the file's path relative to the directory
+     * @param attempt the ID that distinguishes this attempt from other attempts to write the file
      */
     public record Part(String name, String attempt) {
 
+        /** Checks that the name is a relative path without hidden segments and that the attempt ID is well-formed. */
         public Part {
             if (Arrays.stream(name.split("/", -1)).anyMatch(step -> step.isEmpty() || Glob.isHidden(step))) {
                 throw new IllegalArgumentException(
@@ -47,25 +53,31 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         }
     }
 
+    /** Checks that the ID is well-formed. Obtain instances from {@link #begin} or {@link #open}. */
     public OutputFolder {
         requireDrawn(id);
     }
 
-    /** The task of {@link #open}. A relative path becomes absolute here. */
+    /**
+     * Returns an impure task that calls {@link #open}. A relative path is resolved against the working directory of the
+     * calling program.
+     */
     public static Task<OutputFolder> begin(String url, boolean overwrite) {
         return Task.call(OutputFolder::open, Storage.absolute(url), overwrite).impure();
     }
 
-    /** The task of {@link #publish}. */
+    /** Returns an effect that calls {@link #publish} after all writers have finished. */
     public static Task<List<StoredFile>> commit(Task<OutputFolder> folder, List<Task<List<Part>>> writers) {
         return Task.combine(OutputFolder::publish, folder, Task.gather(writers)).effect();
     }
 
     /**
-     * Begins to write; the result must be recorded, as that of an impure task or within that of a {@code flatMap}.
+     * Starts a write with a new ID. The result must be recorded in the journal, either as the result of an impure task
+     * or within the result of a {@code flatMap}.
      *
-     * @throws FileAlreadyExistsException if there is more than an empty folder, and it is not to be overwritten
-     * @throws java.nio.file.FileSystemException if writing would damage a table of Delta Lake, Iceberg or Hudi
+     * @throws FileAlreadyExistsException if anything but an empty directory exists at the URL and {@code overwrite} is
+     *     false
+     * @throws java.nio.file.FileSystemException if writing would damage a Delta Lake, Iceberg or Hudi table
      */
     public static OutputFolder open(String url, boolean overwrite) throws IOException {
         OutputFolder folder = new OutputFolder(Storage.absolute(url), overwrite, unique());
@@ -74,10 +86,11 @@ public record OutputFolder(String url, boolean overwrite, String id) {
     }
 
     /**
-     * Writes a file that nobody sees yet.
+     * Writes a file that remains invisible until it is committed.
      *
-     * @param name such as {@code part-00007.csv} or {@code year=2026/part-00007.csv}; in a store that cannot rename, a
-     *     tag is put before its ending
+     * @param name a relative path such as {@code year=2026/part-00007.csv}; a store that cannot rename files inserts a
+     *     tag before the extension
+     * @return the part to pass to the commit
      */
     public Part write(String name, Storage.Content content) throws IOException {
         Part part = new Part(name, unique());
@@ -85,7 +98,12 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         return part;
     }
 
-    /** Makes the parts of all writers the content of the folder, and gives its files. May be repeated. */
+    /**
+     * Commits the parts of all writers as the contents of the directory, and returns its files. This method is
+     * idempotent.
+     *
+     * @throws IllegalArgumentException if two parts have the same name
+     */
     public static List<StoredFile> publish(OutputFolder folder, List<List<Part>> written) throws IOException {
         Map<String, Part> parts = new TreeMap<>();
         for (Part part : written.stream().flatMap(List::stream).toList()) {
@@ -97,7 +115,7 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         return Storage.guarded().list(folder.url);
     }
 
-    /** The name that a file was written under, without the tag that it got in a store that cannot rename. */
+    /** Returns a part's original name by removing the tag that is added in stores that cannot rename files. */
     public static String untagged(String name) {
         return Manifest.untagged(name);
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Many small ranges of one file by few requests. While each range lies soon behind what was fetched last, twice as much is
- * fetched as then; a jump begins small again. For one thread.
+ * Reads many small ranges of one file with few requests. The prefetch size doubles, up to 8 MiB, while reads move
+ * forward in small steps, and is reset by a distant seek. Instances are not thread-safe.
  */
 public final class ReadAhead {
     private static final int LEAST_BYTES = 1 << 12;
@@ -18,16 +18,18 @@ public final class ReadAhead {
     private byte[] window = {};
     private long start;
 
+    /** Creates a reader for the given file version, without fetching any data. */
     public ReadAhead(Storage storage, StoredFile file) {
         this.storage = storage;
         this.file = file;
     }
 
+    /** Returns the size of the file in bytes. */
     public long size() {
         return file.size();
     }
 
-    /** As {@link Storage#read}. */
+    /** Reads a byte range like {@link Storage#read}, using prefetched data where possible. */
     public byte[] read(long offset, int length) throws IOException {
         int within = (int) Math.max(0, Math.min(length, file.size() - offset));
         if (within == 0) {

@@ -21,10 +21,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Files by URL or plain path. For any thread; all calls block.
+ * Reads and writes files by path or URL, on local disks, in object stores and on HDFS, and reads files from web
+ * servers. Instances are thread-safe, and all I/O methods block. Inside a task, use {@link #guarded}.
  *
- * <p>What is missing is a {@link NoSuchFileException}, what is forbidden an {@link java.nio.file.AccessDeniedException}, a malformed
- * URL an {@link IllegalArgumentException}. Every message names the file.
+ * <p>A missing file causes a {@link NoSuchFileException}, a forbidden location an
+ * {@link java.nio.file.AccessDeniedException}, and a malformed URL an {@link IllegalArgumentException}. Every message
+ * includes the file name.
+ *
+ * <pre>{@code
+ * Storage storage = Storage.unguarded();
+ * for (StoredFile file : storage.list("s3://shop/sales")) {
+ *     try (var in = storage.open(file)) {
+ *         System.out.println(file.name() + ": " + in.readAllBytes().length);
+ *     }
+ * }
+ * }</pre>
  */
 public final class Storage {
     private static final Pattern URL = Pattern.compile("(?i)[a-z][a-z0-9+-]+://|file:/");
@@ -32,16 +43,21 @@ public final class Storage {
 
     private final Guard guard;
 
-    /** Writes the bytes of a file, once. It may close the stream. If it throws, no file appears. */
+    /** Supplies the bytes of a file that is being written. */
     @FunctionalInterface
     public interface Content {
+        /**
+         * Writes the entire contents to the stream, and may close it. This method is called at most once per write. If
+         * it throws, no file is created.
+         */
         void writeTo(OutputStream out) throws IOException;
 
-        /** The bytes of a local file, which stays. */
+        /** Returns content that copies a local file, leaving the original in place. */
         static Content of(Path file) {
             return out -> Files.copy(file, out);
         }
 
+        /** Returns content that writes the given array, which is not copied. */
         static Content of(byte[] bytes) {
             return out -> out.write(bytes);
         }
@@ -51,54 +67,68 @@ public final class Storage {
         this.guard = guard;
     }
 
-    /** For tasks: reaches only what {@code akkord.files.allow} of the worker allows. */
+    /**
+     * Returns an instance for use in tasks, restricted to the locations in the worker's {@code akkord.files.allow}
+     * setting.
+     */
     public static Storage guarded() {
         return allowing(TaskEnvironment.current().allowedFiles());
     }
 
     /**
-     * For tasks of arrays and images: {@link #guarded}, but {@link #unguarded} for a local file on a worker whose
-     * {@code akkord.files.allow} is empty. Such a worker logs one warning.
+     * Returns an instance for array and image tasks. It behaves like {@link #guarded}, except that local files are
+     * unrestricted if the worker's {@code akkord.files.allow} is empty. The worker logs one warning in that case.
      */
     public static Storage guardedUnlessLocal(String url) {
         return Location.of(url).isLocal() ? new Storage(LocalAccess.guard()) : guarded();
     }
 
-    /** Reaches all that this process may. */
+    /** Returns an instance that ignores {@code akkord.files.allow} and can access everything that this process can. */
     public static Storage unguarded() {
         return allowing(List.of("*"));
     }
 
-    /** Reaches only what lies below these folders and URLs, wherever links and redirects lead. */
+    /**
+     * Returns an instance restricted to the given directories and URL prefixes. The restriction also applies to the
+     * targets of symbolic links and redirects.
+     */
     public static Storage allowing(List<String> folders) {
         return new Storage(new Guard(folders));
     }
 
-    /** A URL, path or pattern as it means the same in every process; local ones as plain paths. Touches no file. */
+    /**
+     * Returns the absolute form of a URL, path or pattern, which is independent of the working directory. Local
+     * locations are returned as plain paths. This method performs no I/O.
+     */
     public static String absolute(String url) {
         return Location.of(url).url();
     }
 
-    /** Whether a text is written as a URL; else it is a path. */
+    /** Returns whether a string has the form of a URL rather than a plain path. */
     public static boolean isUrl(String text) {
         return URL.matcher(text).lookingAt();
     }
 
-    /** The URL of something in a folder. */
+    /** Resolves a relative path against the path or URL of a directory. */
     public static String resolve(String folder, String relative) {
         return Location.of(folder).resolve(relative).url();
     }
 
     /**
-     * The files of a pattern, sorted by URL. {@code *} and {@code ?} match within a name, {@code **} any folders,
-     * <code>{a,b}</code> either. A folder stands for all below it. Unless the pattern spells them so, names that begin
-     * with {@code .} or {@code _} or end in {@code .crc} are left out; so is output that is not committed. A warning
-     * is logged if a hidden name looks like data. Brackets, as in {@code [0-9]}, are a character class unless the pattern matches
-     * names that contain them.
+     * Returns the files that match a pattern, sorted by URL. A directory matches all files below it.
      *
-     * @return nothing only for a folder without files
+     * <p>The wildcards {@code *} and {@code ?} match within one name, {@code **} matches any number of directories, and
+     * {@code {a,b}} matches either alternative. Brackets such as {@code [0-9]} form a character class, unless the
+     * pattern matches names that contain the brackets literally.
+     *
+     * <p>Names that start with {@code .} or {@code _}, or end in {@code .crc}, are skipped unless the pattern includes
+     * these characters explicitly. A warning is logged if a skipped name looks like data. Uncommitted output is also
+     * skipped.
+     *
+     * @return the matching files; empty only for a directory without files
      * @throws NoSuchFileException if nothing matches
-     * @throws java.nio.file.FileSystemException if a folder or a wildcard reaches into a table of Delta Lake, Iceberg or Hudi
+     * @throws java.nio.file.FileSystemException if a directory or wildcard reaches into a Delta Lake, Iceberg or Hudi
+     *     table
      */
     public List<StoredFile> list(String pattern) throws IOException {
         Listing listing = Listing.of(this, pattern);
@@ -106,7 +136,10 @@ public final class Storage {
         return listing.files();
     }
 
-    /** The names of the files and folders that lie directly in a folder, hidden ones too, sorted; none if it is missing. */
+    /**
+     * Returns the sorted names of a directory's direct children, including hidden files and subdirectories. The list is
+     * empty if the directory does not exist.
+     */
     public List<String> names(String folder) throws IOException {
         Location location = locate(folder);
         return store(location).children(location).stream()
@@ -116,7 +149,11 @@ public final class Storage {
                 .toList();
     }
 
-    /** The files in a folder, hidden ones too, and with a depth above 1 those in its folders; in no order. */
+    /**
+     * Returns the files in a directory, including hidden files, in unspecified order.
+     *
+     * @param depth the number of levels to list: 1 for direct children, or {@code Integer.MAX_VALUE} for all
+     */
     public List<StoredFile> files(String folder, int depth) throws IOException {
         Location location = locate(folder);
         Folders folders = new Folders(store(location));
@@ -138,13 +175,20 @@ public final class Storage {
         return files;
     }
 
-    /** The file with exactly this URL. */
+    /**
+     * Returns the size and version of the file at a URL. Wildcards are not expanded.
+     *
+     * @throws NoSuchFileException if the URL does not refer to a file
+     */
     public StoredFile stat(String url) throws IOException {
         return find(url)
                 .orElseThrow(() -> new NoSuchFileException(Location.of(url).toString(), null, "no such file"));
     }
 
-    /** The file with exactly this URL; empty if there is none, or a folder. */
+    /**
+     * Returns the file at a URL, or an empty optional if it does not exist or is a directory. Wildcards are not
+     * expanded.
+     */
     public Optional<StoredFile> find(String url) throws IOException {
         Location spelled = Location.of(url);
         Entry found = spelled.hasEmptyName() ? statAsSpelled(spelled).orElse(null) : null;
@@ -155,14 +199,17 @@ public final class Storage {
         return found == null || found.isFolder() ? Optional.empty() : Optional.of(StoredFile.of(found));
     }
 
-    /** All bytes, as {@link #open(StoredFile, long, long)} gives them. */
+    /** Opens an entire file. See {@link #open(StoredFile, long, long)}. */
     public InputStream open(StoredFile file) throws IOException {
         return open(file, 0, file.size());
     }
 
     /**
-     * A range of bytes, shorter where the file ends; not buffered. If the file is no longer that version, then opening,
-     * reading or, at the latest, closing fails.
+     * Opens an unbuffered stream over a byte range, which is shortened if it extends beyond the end of the file. Always
+     * close the stream, because a concurrent change may be detected only on closing.
+     *
+     * @throws IOException if the file cannot be read or has changed since it was listed
+     * @throws IllegalArgumentException if the offset or length is negative
      */
     public InputStream open(StoredFile file, long offset, long length) throws IOException {
         if (offset < 0 || length < 0) {
@@ -172,7 +219,11 @@ public final class Storage {
         return new RangeStream(store(locate(file)), file.entry(), offset, within);
     }
 
-    /** A range of bytes, shorter where the file ends. */
+    /**
+     * Reads a byte range into an array, which is shorter than requested if the file ends first.
+     *
+     * @throws IOException if the file cannot be read or has changed since it was listed
+     */
     public byte[] read(StoredFile file, long offset, int length) throws IOException {
         try (InputStream in = open(file, offset, length)) {
             byte[] bytes = new byte[(int) Math.max(0, Math.min(length, file.size() - offset))];
@@ -181,12 +232,18 @@ public final class Storage {
         }
     }
 
-    /** The {@code Content-Type} that a web server declares for a file, which may take a request. Other stores declare none. */
+    /**
+     * Returns the {@code Content-Type} that a web server declares for a file, which may require a request. The result
+     * is empty for other stores.
+     */
     public Optional<String> contentType(StoredFile file) throws IOException {
         return Optional.of(store(locate(file)).contentType(file.entry())).filter(type -> !type.isEmpty());
     }
 
-    /** The path of a local file, which is still that version. Who reads it calls {@link #requireUnchanged} after that. */
+    /**
+     * Returns the path of a local file after checking its version, or an empty optional for a remote file. Call
+     * {@link #requireUnchanged} after you have read from the path.
+     */
     public Optional<Path> localPath(StoredFile file) throws IOException {
         Location location = locate(file);
         if (!location.isLocal()) {
@@ -196,24 +253,41 @@ public final class Storage {
         return Optional.of(location.toPath());
     }
 
-    /** Fails if the file is no longer that version. */
+    /**
+     * Checks that a file still has the version with which it was listed.
+     *
+     * @throws IOException if the file has been changed or deleted
+     */
     public void requireUnchanged(StoredFile file) throws IOException {
         store(locate(file)).requireUnchanged(file.entry());
     }
 
-    /** Makes a file appear whole or not at all, in place of one that is there, whose permissions it keeps. Links are followed, and folders are made. */
+    /**
+     * Creates or replaces a file atomically. A replaced file keeps its permissions. Symbolic links are followed, and
+     * missing parent directories are created.
+     */
     public void write(String url, Content content) throws IOException {
         Location file = locate(url);
         store(file).write(file, content::writeTo, true);
     }
 
-    /** As {@link #write}, but leaves a file that is there, and then gives false. Of many at once, one wins. */
+    /**
+     * Creates a file atomically unless it already exists. If several writers compete, one succeeds.
+     *
+     * <p>In a bucket, the file is limited to 256 MB. If a bucket's response is lost, two writers of identical bytes may
+     * both report success.
+     *
+     * @return true if the file was created, or false if an existing file was left unchanged
+     */
     public boolean createIfAbsent(String url, Content content) throws IOException {
         Location file = locate(url);
         return store(file).write(file, content::writeTo, false);
     }
 
-    /** Moves a file in place of one that is there. In one step only on a local disk; elsewhere it is copied, then deleted. */
+    /**
+     * Moves a file, replacing any file at the destination. The move is atomic only on a local disk. In other stores,
+     * the file is copied and then deleted.
+     */
     public void move(String from, String to) throws IOException {
         Location source = locate(from);
         Location target = locate(to);
@@ -237,7 +311,7 @@ public final class Storage {
                         && LocalStore.real(one).equals(LocalStore.real(other)));
     }
 
-    /** Deletes a file, or a folder with all in it, if it is there. */
+    /** Deletes a file, or a directory with all of its contents. Does nothing if the location does not exist. */
     public void delete(String url) throws IOException {
         Location location = locate(url);
         store(location).delete(location);

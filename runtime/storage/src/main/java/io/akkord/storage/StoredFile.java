@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 
 /**
- * A file as it was when it was listed. It travels between tasks, and all that read it get the same bytes or an error.
+ * Identifies a file in the version that it had when it was listed. You can pass this value between tasks, and every
+ * reader gets either the same bytes or an exception.
  *
- * @param url absolute; of a local file its plain path
- * @param size in bytes
- * @param version changes with the content; means nothing else
+ * @param url the absolute URL, or the plain absolute path of a local file
+ * @param size the size in bytes
+ * @param version an opaque token that changes when the contents change
  */
 public record StoredFile(String url, long size, String version) {
     static StoredFile of(Entry file) throws IOException {
@@ -28,7 +29,7 @@ public record StoredFile(String url, long size, String version) {
         return new StoredFile(file.location().url(), file.size(), file.version());
     }
 
-    /** The last name of its path. */
+    /** Returns the file name without its directory. */
     public String name() {
         return Location.of(url).name();
     }

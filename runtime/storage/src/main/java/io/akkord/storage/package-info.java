@@ -1,2 +1,5 @@
-/** Files by URL. For any module and any thread. */
+/**
+ * Provides access to files on local disks, in object stores, on HDFS and on the web. Start with
+ * {@link io.akkord.storage.Storage}. Types are thread-safe unless they state otherwise.
+ */
 package io.akkord.storage;

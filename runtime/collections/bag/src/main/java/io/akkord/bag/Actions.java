@@ -10,10 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What computes a {@link Bag}: each method runs a graph and waits for it. What a function throws is the cause of a {@link
- * io.akkord.api.TaskFailedException}. Immutable, safe to share.
+ * Provides the actions that compute a {@link Bag}. Each action runs a graph and blocks until it finishes. If one of
+ * your functions throws, the action throws a {@link io.akkord.api.TaskFailedException} with that exception as its
+ * cause. Instances are immutable and thread-safe.
  *
- * @param <T> type of the records
+ * @param <T> the record type
  */
 public sealed class Actions<T> permits Bag {
     final Bags bags;
@@ -26,40 +27,57 @@ public sealed class Actions<T> permits Bag {
         this.graph = graph;
     }
 
+    /** Computes the bag and returns its number of records. */
     public long count() {
         return compute(planned().count());
     }
 
-    /** All records in their order; they must fit into the memory of a worker and of this program. */
+    /**
+     * Returns all records in bag order. The records must fit in the heap of a single worker and in the heap of this
+     * program.
+     */
     public List<T> toList() {
         return compute(planned().toList());
     }
 
-    /** The first records; no partition is read further than that. */
+    /**
+     * Returns at most the given number of records from the start of the bag. Each partition is read only until it has
+     * supplied that many records.
+     */
     public List<T> take(int count) {
         return compute(planned().take(count));
     }
 
     /**
-     * All records reduced to one; empty if there is none.
+     * Combines all records into one value.
      *
-     * @param reduce associative; it gets records in their order, and may change them
+     * @param reduce an associative function, which receives the records in bag order and may modify its arguments
+     * @return the combined value, or an empty optional if the bag is empty
      */
     public Optional<T> reduce(Operation2<T, T, T> reduce) {
         return compute(planned().reduce(reduce));
     }
 
-    /** The first records of {@link Bag#sortByDescending}, without an exchange. */
+    /**
+     * Returns at most {@code count} records with the largest keys, in the order of {@link Bag#sortByDescending}. This
+     * action does not need a shuffle.
+     */
     public <K extends Comparable<? super K>> List<T> topK(int count, Operation1<? super T, K> key) {
         return compute(planned().topK(count, key));
     }
 
-    /** The first records of {@link Bag#sortBy}, without an exchange. */
+    /**
+     * Returns at most {@code count} records with the smallest keys, in the order of {@link Bag#sortBy}. This action
+     * does not need a shuffle.
+     */
     public <K extends Comparable<? super K>> List<T> bottomK(int count, Operation1<? super T, K> key) {
         return compute(planned().bottomK(count, key));
     }
 
-    /** Writes a folder with a file for each partition, which appears complete or not at all, and gives these files. */
+    /**
+     * Writes a directory with one file per partition and returns the files. The output becomes visible to Akkord's
+     * readers only when it is complete.
+     */
     public List<StoredFile> write(Output output) {
         return compute(planned().write(output));
     }

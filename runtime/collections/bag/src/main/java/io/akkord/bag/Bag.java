@@ -21,37 +21,61 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Typed records in partitions: lazy, immutable, safe to share. Nothing runs before one of the {@link Actions}.
+ * Represents a partitioned collection of Java objects, like an RDD in Spark. Create bags with {@link Bags}. Bags are
+ * lazy, immutable and thread-safe, and nothing runs until you call one of the {@link Actions}.
  *
- * <p>Functions travel as the operations of tasks do, and must give the same for the same record each time. Records and keys may be null.
- * Keys are strings, numbers, enums, times, and records, collections and arrays of such; they are compared as {@code equals} does, arrays
- * by their content. What is made by key comes in an order that means nothing, and is the same in each run.
+ * <p>Functions are sent to the workers like the operations of tasks. They must be deterministic, because a task may run
+ * more than once. Records and keys may be null.
  *
- * @param <T> type of the records
+ * <p>Keys can be strings, numbers, enums, dates and times, or records, collections and arrays of these types. Keys are
+ * compared with {@code equals}, except that arrays are compared by content. Operations by key produce an unspecified
+ * order that is the same in every run.
+ *
+ * <pre>{@code
+ * Bag<String> errors = Bags.in(akkord).lines("logs").filter(line -> line.contains("ERROR"));
+ * Bag<Pair<String, Long>> perDay = errors.map(line -> line.substring(0, 10)).frequencies();
+ * System.out.println(perDay.sortBy(Pair::first).toList());
+ * }</pre>
+ *
+ * @param <T> the record type
  */
 public final class Bag<T> extends Actions<T> {
     Bag(Bags bags, BagPlan<T> plan) {
         super(bags, plan, null);
     }
 
+    /** Returns a bag with the result of applying a function to each record, in the same order. */
     public <R> Bag<R> map(Operation1<? super T, ? extends R> function) {
         return then(new Narrow.Map<>(Portable.of(function)));
     }
 
+    /** Returns a bag with the records that pass a test, in the same order. */
     public Bag<T> filter(Operation1<? super T, Boolean> test) {
         return then(new Narrow.Filter<>(Portable.of(test)));
     }
 
+    /**
+     * Replaces each record with the zero or more records that a function returns. The function must not return null.
+     */
     public <R> Bag<R> flatMap(Operation1<? super T, ? extends Iterable<? extends R>> function) {
         return then(new Narrow.FlatMap<>(Portable.of(function)));
     }
 
-    /** Calls a function once for each partition. The stream that it returns is closed when the task ends. */
+    /**
+     * Transforms each partition with a single function call, which lets its records share expensive setup. The function
+     * must not return null, and the stream that it returns is closed when the task finishes.
+     */
     public <R> Bag<R> mapPartitions(Operation1<Stream<T>, Stream<R>> function) {
         return then(new Narrow.MapPartition<>(Portable.of(function)));
     }
 
-    /** Keeps each record with a probability; the same seed keeps the same ones of the same partitions. */
+    /**
+     * Returns a random sample of the records. The same seed selects the same records as long as the partitions are
+     * unchanged.
+     *
+     * @param fraction the probability of keeping each record
+     * @throws IllegalArgumentException if the fraction is not between 0 and 1
+     */
     public Bag<T> sample(double fraction, long seed) {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("the fraction is " + fraction + "; give one from 0 to 1");
@@ -59,31 +83,45 @@ public final class Bag<T> extends Actions<T> {
         return derive(input -> input.thenNumbered(first -> new Narrow.Sample<>(fraction, seed, first)));
     }
 
-    /** The records of this bag, then those of the other. */
+    /** Returns the records of this bag followed by those of the other bag, including duplicates. */
     public Bag<T> union(Bag<? extends T> other) {
         return new Bag<>(bags, planner -> planner.layOut(plan).union(planner.layOut(other.plan)));
     }
 
-    /** The same records in so many partitions and another order; equal ones stay together. */
+    /**
+     * Shuffles the records into the given number of partitions. The order changes, and equal records go to the same
+     * partition.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
     public Bag<T> repartition(int partitions) {
         Bags.requireAtLeast(1, partitions, "number of partitions");
         return derive(input -> Exchanges.spread(input, partitions));
     }
 
-    /** Each record once; the records are the keys. */
+    /** Returns a bag without duplicates. The records must be valid keys. */
     public Bag<T> distinct() {
         return frequencies().map(Pair::first);
     }
 
-    /** Each record once, with how often it occurs. */
+    /** Pairs each distinct record with its number of occurrences. The records must be valid keys. */
     public Bag<Pair<T, Long>> frequencies() {
         return derive(input -> Exchanges.<T, T, Long>combine(input, Narrow::itself, new Combiner.Counting<>()));
     }
 
     /**
-     * Each key with the values of its records reduced to one.
+     * Combines the values of all records with the same key, and returns one pair per key. Each partition is reduced
+     * before the shuffle, so this method transfers less data than {@link #groupBy}.
      *
-     * @param reduce associative; it gets values in the order of the bag, and may change them
+     * <pre>{@code
+     * Bag<String> words = Bags.in(akkord).of(List.of("tea", "toast", "jam"));
+     * Bag<Pair<String, Integer>> letters =
+     *         words.reduceByKey(word -> word.substring(0, 1), String::length, Integer::sum);
+     * }</pre>
+     *
+     * @param key extracts the key from a record
+     * @param value extracts the value to combine
+     * @param reduce an associative function, which receives the values in bag order and may modify its arguments
      */
     public <K, V> Bag<Pair<K, V>> reduceByKey(
             Operation1<? super T, ? extends K> key,
@@ -93,16 +131,20 @@ public final class Bag<T> extends Actions<T> {
                 Exchanges.combine(input, key, new Combiner.Reducing<T, V>(Portable.of(value), Portable.of(reduce))));
     }
 
-    /** Each key with its records reduced to one. */
+    /** Combines all records with the same key using an associative function, and returns one pair per key. */
     public <K> Bag<Pair<K, T>> reduceByKey(Operation1<? super T, ? extends K> key, Operation2<T, T, T> reduce) {
         return this.<K, T>reduceByKey(key, Narrow::itself, reduce);
     }
 
     /**
-     * Each key with its records folded, in the order of the bag. Both functions may change their arguments.
+     * Folds the records of each key into an accumulator, in bag order. Both {@code add} and {@code merge} may modify
+     * their arguments.
      *
-     * @param zero each partition begins a key with a copy of it, so merging with it must change nothing
-     * @param merge associative; joins what two neighbouring partitions gave
+     * @param key extracts the key from a record
+     * @param zero the initial accumulator, which is copied for each key in each partition and must be neutral for
+     *     {@code merge}
+     * @param add adds one record to an accumulator
+     * @param merge an associative function that combines the accumulators of adjacent partitions
      */
     public <K, A> Bag<Pair<K, A>> foldBy(
             Operation1<? super T, ? extends K> key,
@@ -114,68 +156,94 @@ public final class Bag<T> extends Actions<T> {
     }
 
     /**
-     * Each key with its records, in the order of the bag. The next {@code map}, {@code filter} or {@code flatMap} may go through a group
-     * any number of times, and reads a large one from disk; a group that is kept, exchanged or returned must fit into memory.
+     * Pairs each key with all of its records, in bag order. This operation shuffles every record.
+     *
+     * <p>A group can be larger than the heap if the next {@code map}, {@code filter} or {@code flatMap} consumes it.
+     * That function reads a large group from disk and can iterate over it repeatedly. A group that is retained,
+     * shuffled or returned must fit in memory.
      */
     public <K> Bag<Pair<K, Collection<T>>> groupBy(Operation1<? super T, ? extends K> key) {
         return derive(input -> Exchanges.group(input, key));
     }
 
-    /** As {@link #groupBy}, for two bags. An {@code int} in a key matches the same {@code long}, and null matches null. */
+    /**
+     * Groups two bags by key and returns, for each key, the records from both sides. An {@code int} in a key matches a
+     * {@code long} of the same value, and null matches null. The memory rules of {@link #groupBy} apply.
+     */
     public <K, U> Bag<CoGroup<K, T, U>> cogroup(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return new Bag<>(
                 bags, planner -> Exchanges.cogroup(planner.layOut(plan), planner.layOut(other.plan), key, otherKey));
     }
 
-    /** Each record with each one of the other bag whose key {@linkplain #cogroup matches}. */
+    /**
+     * Returns the inner join: one pair for each combination of records whose keys {@linkplain #cogroup match}. Both
+     * bags are shuffled. Unlike in SQL, null keys match each other.
+     *
+     * @param key extracts the key from a record of this bag
+     * @param otherKey extracts the key from a record of the other bag
+     */
     public <K, U> Bag<Pair<T, U>> join(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return cogroup(other, key, otherKey).then(new Pairing<>(false, false));
     }
 
-    /** As {@link #join}, with the records of this bag that match none. */
+    /** Returns the pairs of {@link #join}, plus each unmatched record of this bag paired with an empty optional. */
     public <K, U> Bag<Pair<T, Optional<U>>> leftJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return cogroup(other, key, otherKey).then(new Pairing<>(false, true));
     }
 
-    /** As {@link #join}, with the records of the other bag that match none. */
+    /**
+     * Returns the pairs of {@link #join}, plus each unmatched record of the other bag paired with an empty optional.
+     */
     public <K, U> Bag<Pair<Optional<T>, U>> rightJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return cogroup(other, key, otherKey).then(new Pairing<>(true, false));
     }
 
-    /** As {@link #join}, with the records of both bags that match none. */
+    /**
+     * Returns the pairs of {@link #join}, plus the unmatched records of both bags, each paired with an empty optional.
+     */
     public <K, U> Bag<Pair<Optional<T>, Optional<U>>> fullJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return cogroup(other, key, otherKey).then(new Pairing<>(true, true));
     }
 
-    /** The least key first and null last; records of equal keys keep their order. */
+    /**
+     * Sorts the records by key in ascending order, with null keys last. Records with equal keys keep their relative
+     * order.
+     */
     public <K extends Comparable<? super K>> Bag<T> sortBy(Operation1<? super T, K> key) {
         return derive(input -> Exchanges.sort(input, key, Direction.ASCENDING));
     }
 
-    /** The greatest key first and null last; records of equal keys keep their order. */
+    /**
+     * Sorts the records by key in descending order, with null keys last. Records with equal keys keep their relative
+     * order.
+     */
     public <K extends Comparable<? super K>> Bag<T> sortByDescending(Operation1<? super T, K> key) {
         return derive(input -> Exchanges.sort(input, key, Direction.DESCENDING));
     }
 
     /**
-     * For one action as a {@linkplain io.akkord.api.Session#compute(String, Task) named graph}, with a checkpoint of each exchange: a program that was
-     * killed, and does the same again, goes on. If its files or functions have changed, it is refused.
+     * Prepares one action to run as a {@linkplain io.akkord.api.Session#compute(String, Task) named graph}, with a
+     * checkpoint at every shuffle. If the program is killed and runs the same action again, the action resumes from its
+     * checkpoints. The action is rejected if its files or functions have changed.
      */
     public Actions<T> named(String graph) {
         return new Actions<>(bags, plan, graph);
     }
 
-    /** The actions as tasks, for a graph of yours. Files are listed now. */
+    /** Returns the actions of this bag as tasks for use in your own graph. Blocks while the input files are listed. */
     public BagTasks<T> tasks() {
         return planned();
     }
 
-    /** A task for the records of each partition, in their order; at least one. Files are listed now. */
+    /**
+     * Returns one task per partition, in bag order, each of which yields that partition's records. There is always at
+     * least one task. Blocks while the input files are listed.
+     */
     public List<Task<List<T>>> partitions() {
         return tasks().partitions();
     }

@@ -20,18 +20,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Makes {@linkplain Bag bags}. Immutable, safe to share.
+ * Creates {@linkplain Bag bags} from files, collections and tasks. This class is the entry point of the bag API.
+ * Instances are immutable and thread-safe.
  *
  * <pre>{@code
- * List<Pair<String, Long>> top = Bags.in(session)
+ * List<Pair<String, Long>> top = Bags.in(akkord)
  *         .lines("logs")
  *         .flatMap(line -> List.of(line.split(" ")))
  *         .frequencies()
  *         .topK(5, Pair::second);
  * }</pre>
  *
- * <p>A pattern is a file, a folder, or a path or URL with wildcards, as {@link Storage#list} takes it. Workers list and read the files,
- * anew for each action; what is wrong with one is an {@link java.io.IOException} as the cause of that action's failure.
+ * <p>A {@code pattern} parameter is the path or URL of a file or directory, and may contain the wildcards of
+ * {@link Storage#list}. The workers list and read the files again for each action. If a file cannot be read, the action
+ * fails with an {@link java.io.IOException} as the cause.
  */
 public final class Bags {
     private static final long PARTITION_BYTES = 32 << 20;
@@ -47,68 +49,96 @@ public final class Bags {
         this.spillBytes = spillBytes;
     }
 
-    /** Bags whose actions run in this session. */
+    /** Returns a factory with default settings whose bags run in the given session. */
     public static Bags in(Session session) {
         return new Bags(session, PARTITION_BYTES, Long.MAX_VALUE);
     }
 
-    /** Cuts and joins files to partitions of about so many bytes; 32 MiB without this. */
+    /**
+     * Returns a copy that splits large files and combines small files into partitions of about the given size. The
+     * default is 32 MiB.
+     *
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public Bags withPartitionBytes(long bytes) {
         requireAtLeast(1, bytes, "size of a partition");
         return new Bags(session, bytes, spillBytes);
     }
 
-    /** Has each buffer of a task spill at so many bytes, if the worker would allow more: for functions that need the heap themselves. */
+    /**
+     * Returns a copy in which each task buffer spills to disk at the given size, even if the worker would allow more.
+     * Use this to leave more heap for your own functions.
+     *
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public Bags withSpillBytes(long bytes) {
         requireAtLeast(1, bytes, "size of a buffer");
         return new Bags(session, partitionBytes, bytes);
     }
 
     /**
-     * The lines of text files, compressed or not, without their LF, CRLF or CR. The encoding of each file is detected as for tables: UTF-8,
-     * UTF-16 or, with a warning in the worker's log, windows-1252.
+     * Returns a bag with the lines of text files, without their LF, CRLF or CR terminators. The files may be
+     * compressed. Each file's encoding is detected as UTF-8, UTF-16 or windows-1252, and the worker logs a warning for
+     * windows-1252.
      */
     public Bag<String> lines(String pattern) {
         return lines(pattern, UTF_8);
     }
 
-    /** As {@link #lines(String)}, with another encoding than UTF-8 for files without a byte order mark. */
+    /**
+     * Reads lines like {@link #lines(String)}, using the given encoding for files without a byte order mark. Passing
+     * UTF-8 leaves detection enabled.
+     */
     public Bag<String> lines(String pattern, Charset charset) {
         return read(pattern, new TextLines(charset.name()));
     }
 
     /**
-     * A record for each line that is not blank. No value is converted to fit; a component may be missing only if it is an {@link
-     * java.util.Optional}; fields that the type does not have are left out. Names match as in tables, so {@code coupon_code} fills
-     * {@code couponCode}.
+     * Returns a bag with one record for each non-blank line of JSON Lines files.
      *
-     * @param type a record, or {@code Map.class}
+     * <p>Values are not coerced, so the string {@code "7"} is not a valid {@code int}. A field may be missing only if
+     * its component is an {@link java.util.Optional}, and fields without a component are ignored. Names are matched as
+     * in tables, so {@code coupon_code} fills {@code couponCode}.
+     *
+     * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> jsonLines(String pattern, Class<T> type) {
         return read(pattern, new JsonLines<>(RecordType.of(type)));
     }
 
-    /** The elements of JSON files that hold an array, and the values of others, by the rules of {@link #jsonLines}. No file is cut. */
+    /**
+     * Returns a bag with the elements of each JSON file's top-level array, or with its top-level values if the file is
+     * not an array. Values are converted as in {@link #jsonLines}. A single task reads each file.
+     */
     public <T> Bag<T> json(String pattern, Class<T> type) {
         return read(pattern, new JsonDocuments<>(RecordType.of(type)));
     }
 
-    /** The records of Avro container files, by the rules of {@link #jsonLines}. Workers need {@code org.apache.avro:avro}. */
+    /**
+     * Returns a bag with the records of Avro container files, converted as in {@link #jsonLines}. The workers need
+     * {@code org.apache.avro:avro}.
+     */
     public <T> Bag<T> avro(String pattern, Class<T> type) {
         return read(pattern, new Avro<>(RecordType.of(type)));
     }
 
-    /** A record for each file. */
+    /** Returns a bag with one record per file, containing the file's URL and its stored bytes. */
     public Bag<FileBytes> files(String pattern) {
         return read(pattern, new WholeFiles());
     }
 
-    /** These records, in up to 16 partitions. They travel with the graph. */
+    /**
+     * Returns a bag of the given records in at most 16 partitions. The records are serialized and sent with the graph.
+     */
     public <T> Bag<T> of(Collection<? extends T> records) {
         return of(records, LIST_PARTITIONS);
     }
 
-    /** These records, in up to so many partitions. */
+    /**
+     * Returns a bag of the given records in at most the given number of partitions.
+     *
+     * @throws IllegalArgumentException if the number of partitions is not positive
+     */
     public <T> Bag<T> of(Collection<? extends T> records, int partitions) {
         requireAtLeast(1, partitions, "number of partitions");
         List<T> all = new ArrayList<>(records);
@@ -117,7 +147,7 @@ public final class Bags {
                 .toList());
     }
 
-    /** The records that tasks give, a partition for each. {@link Bag#partitions()} is the way back. */
+    /** Returns a bag in which each task supplies one partition. This is the inverse of {@link Bag#partitions()}. */
     public <T> Bag<T> fromPartitions(List<Task<List<T>>> partitions) {
         List<Task<List<T>>> lists = List.copyOf(partitions);
         return new Bag<>(this, planner -> planner.lists(lists, 1));

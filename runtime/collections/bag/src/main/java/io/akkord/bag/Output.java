@@ -5,7 +5,15 @@ import io.akkord.bag.file.LineWriter;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
 
-/** Where and how a bag is {@linkplain Actions#write written}: a line of UTF-8 for each record. Immutable, safe to share. */
+/**
+ * Describes the directory and format to which a bag is {@linkplain Actions#write written}. Each record becomes one line
+ * of UTF-8 text. Instances are immutable and thread-safe.
+ *
+ * <pre>{@code
+ * Bag<String> lines = Bags.in(akkord).lines("logs").distinct();
+ * lines.write(Output.text("unique-lines").compressed(Compression.GZIP).overwriting());
+ * }</pre>
+ */
 public final class Output {
     private final String folder;
     private final LineWriter.Syntax syntax;
@@ -19,21 +27,28 @@ public final class Output {
         this.overwrites = overwrites;
     }
 
-    /** The {@code toString} of each record. Null, an array, and text with a line end in it are refused. */
+    /**
+     * Returns an output that writes the {@code toString()} of each record to the given directory. Writing fails for
+     * null, arrays and strings that contain a line break.
+     */
     public static Output text(String folder) {
         return new Output(folder, LineWriter.Syntax.TEXT, Compression.NONE, false);
     }
 
-    /** What {@link Bags#jsonLines} reads. */
+    /** Returns an output that writes JSON Lines to the given directory, which {@link Bags#jsonLines} can read back. */
     public static Output jsonLines(String folder) {
         return new Output(folder, LineWriter.Syntax.JSON, Compression.NONE, false);
     }
 
+    /** Returns a copy that compresses each file. By default, files are uncompressed. ZIP cannot be written. */
     public Output compressed(Compression kind) {
         return new Output(folder, syntax, kind, overwrites);
     }
 
-    /** Replaces what the folder holds, which may be the bag's input; without this it must be empty or missing. */
+    /**
+     * Returns a copy that replaces the contents of the directory, which may be the bag's own input. By default, the
+     * directory must be empty or absent.
+     */
     public Output overwriting() {
         return new Output(folder, syntax, compression, true);
     }

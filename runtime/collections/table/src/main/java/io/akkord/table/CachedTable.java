@@ -11,7 +11,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A table whose rows are computed and durable. They outlive workers and this program, as a published graph, until it is closed. */
+/**
+ * Holds the computed rows of a table durably, so that several queries can read them without computing them again.
+ * Create an instance with {@link TableActions#cache}.
+ *
+ * <p>The rows are stored as a published graph. They survive the loss of workers and the exit of this program, and are
+ * deleted only when you call {@link #close} or delete that graph.
+ *
+ * <pre>{@code
+ * Table sales = Tables.in(akkord).csv("sales.csv");
+ * try (CachedTable expensive = sales.where("price > 100").cache()) {
+ *     System.out.println(expensive.count());
+ *     expensive.groupBy("city").count().show();
+ * }
+ * }</pre>
+ */
 public final class CachedTable extends Table implements AutoCloseable {
     private final List<GraphId> graphs;
 
@@ -31,7 +45,10 @@ public final class CachedTable extends Table implements AutoCloseable {
                 runner.step("plan").name());
     }
 
-    /** Deletes the rows, and frees their name. Actions on this table, and on those made of it, fail from now on. */
+    /**
+     * Deletes the stored rows and releases their graph name. Later actions on this table, or on any table derived from
+     * it, fail.
+     */
     @Override
     public void close() {
         graphs.forEach(runner.session()::delete);

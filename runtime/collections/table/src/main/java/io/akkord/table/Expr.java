@@ -9,8 +9,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is computed for each row or group; made by {@link Exprs}. Immutable. An operand is another expression or a value: {@code
- * eq("F")} compares with a text, {@code eq(col("F"))} with a column.
+ * Describes a value that a query computes for each row or group. Create expressions with {@link Exprs} and combine them
+ * with the methods of this class. Expressions are immutable and thread-safe.
+ *
+ * <p>An operand of type {@code Object} is either another expression or a literal value. For example, {@code eq("F")}
+ * compares with the string F, whereas {@code eq(col("F"))} compares with the column F. Arithmetic and comparisons yield
+ * SQL NULL if an operand is NULL. The binary operators reject a Java {@code null} with a {@link TableException}, so use
+ * {@link #isNull} or {@link #isSameAs} to test for NULL.
+ *
+ * <pre>{@code
+ * Expr revenue = Exprs.col("price").times(Exprs.col("quantity")).as("revenue");
+ * Tables.in(akkord).csv("sales.csv").where(revenue.gt(100)).select(revenue).show();
+ * }</pre>
  */
 public final class Expr {
     /** Up to so many values of {@link #in} are a parameter each; more are one list. */
@@ -58,92 +68,121 @@ public final class Expr {
                 Form.CALL);
     }
 
-    /** Gives its column a name. */
+    /** Returns this expression with the given name for its result column. */
     public Expr as(String column) {
         return new Expr(sql, column, form == Form.TEXT ? Form.OTHER : form);
     }
 
+    /** Returns the sum of this expression and another expression or value. */
     public Expr plus(Object other) {
         return binary("+", other);
     }
 
+    /** Returns this expression minus another expression or value. */
     public Expr minus(Object other) {
         return binary("-", other);
     }
 
+    /** Returns the product of this expression and another expression or value. */
     public Expr times(Object other) {
         return binary("*", other);
     }
 
-    /** Has a fraction, also for whole numbers. */
+    /**
+     * Returns this expression divided by another expression or value. The result keeps its fractional part even if both
+     * operands are integers.
+     */
     public Expr dividedBy(Object other) {
         return binary("/", other);
     }
 
+    /** Returns the remainder of dividing this expression by another expression or value. */
     public Expr mod(Object other) {
         return binary("%", other);
     }
 
-    /** NULL if a side is, as all comparisons. */
+    /**
+     * Tests whether this expression equals another expression or value. As in all comparisons, the result is NULL if
+     * either side is NULL.
+     */
     public Expr eq(Object other) {
         return binary("=", other);
     }
 
+    /** Tests whether this expression differs from another expression or value. */
     public Expr ne(Object other) {
         return binary("<>", other);
     }
 
+    /** Tests whether this expression is less than another expression or value. */
     public Expr lt(Object other) {
         return binary("<", other);
     }
 
+    /** Tests whether this expression is less than or equal to another expression or value. */
     public Expr le(Object other) {
         return binary("<=", other);
     }
 
+    /** Tests whether this expression is greater than another expression or value. */
     public Expr gt(Object other) {
         return binary(">", other);
     }
 
+    /** Tests whether this expression is greater than or equal to another expression or value. */
     public Expr ge(Object other) {
         return binary(">=", other);
     }
 
-    /** In the pattern {@code %} is any text, and {@code _} any character. */
+    /**
+     * Tests whether this expression matches a SQL LIKE pattern, in which {@code %} matches any sequence of characters
+     * and {@code _} matches a single character.
+     */
     public Expr like(Object other) {
         return binary("LIKE", other);
     }
 
+    /** Returns a condition that is true if both this condition and the other condition are true. */
     public Expr and(Expr other) {
         return binary("AND", other);
     }
 
+    /** Returns a condition that is true if this condition or the other condition is true. */
     public Expr or(Expr other) {
         return binary("OR", other);
     }
 
-    /** As {@link #eq}, but NULL is the same as NULL, and differs from all else. */
+    /**
+     * Tests for null-safe equality, like {@code IS NOT DISTINCT FROM} in SQL. NULL equals NULL and differs from every
+     * other value, so the result is never NULL.
+     */
     public Expr isSameAs(@Nullable Object other) {
         return composed("{0} IS NOT DISTINCT FROM {1}", this, other);
     }
 
+    /** Tests whether this expression is NULL. */
     public Expr isNull() {
         return composed("{0} IS NULL", this);
     }
 
+    /** Tests whether this expression is not NULL. */
     public Expr isNotNull() {
         return composed("{0} IS NOT NULL", this);
     }
 
-    /** With both ends. */
+    /** Tests whether this expression lies between two bounds, both of which are inclusive. */
     public Expr between(Object least, Object greatest) {
         return composed("{0} BETWEEN {1} AND {2}", this, least, greatest);
     }
 
+    /** Tests whether this expression equals any of the given values. */
     public Expr in(Object... values) {
         return in(Arrays.asList(values));
     }
 
+    /**
+     * Tests whether this expression equals any element of a collection. For an empty collection, the result is false.
+     */
     public Expr in(Collection<?> values) {
         if (values.isEmpty()) {
             return composed("false AND {0} IS NULL", this);
@@ -159,35 +198,49 @@ public final class Expr {
                 BoundSql.of("(", sql, ") IN (", BoundSql.join(", ", sorted), ")"), name + " IN (?)", Form.OTHER);
     }
 
-    /** The other where this is NULL. */
+    /** Replaces NULL with another expression or value, like {@code coalesce} in SQL. The column keeps its name. */
     public Expr orElse(Object other) {
         return composed("coalesce({0}, {1})", this, other).as(name);
     }
 
-    /** @param type as SQL, such as {@code DECIMAL(12,2)} */
+    /**
+     * Converts this expression to another type. The column keeps its name.
+     *
+     * @param type a SQL type, such as {@code DECIMAL(12,2)}
+     */
     public Expr cast(String type) {
         return composed(Sql.cast("{0}", type), this).as(name);
     }
 
-    /** Of a struct. */
+    /** Extracts a field from a struct. The result column is named after the field. */
     public Expr field(String field) {
         return composed("{0}." + Sql.name(field), this).as(field);
     }
 
-    /** This aggregate of only the rows that meet a condition. */
+    /**
+     * Restricts this aggregate to the rows that meet a condition, like {@code FILTER (WHERE ...)} in SQL.
+     *
+     * @throws TableException if this expression is not a single function call
+     */
     public Expr filter(Expr condition) {
         return new Expr(BoundSql.of(requireCall(), " FILTER (WHERE ", condition.sql, ")"), name, Form.CALL);
     }
 
-    /** This aggregate or window function for each row, over the rows of its window. */
+    /**
+     * Evaluates this aggregate or window function for each row, over the rows in that row's window.
+     *
+     * @throws TableException if this expression is not a single function call
+     */
     public Expr over(Window window) {
         return new Expr(BoundSql.of(requireCall(), " OVER (", window.sql(), ")"), name, Form.OTHER);
     }
 
+    /** Returns a sort key that orders by this expression in ascending order, with NULL last. */
     public SortOrder asc() {
         return new SortOrder(BoundSql.of("(", sql, ") ASC"), false);
     }
 
+    /** Returns a sort key that orders by this expression in descending order, with NULL last. */
     public SortOrder desc() {
         return new SortOrder(BoundSql.of("(", sql, ") DESC"), false);
     }
@@ -218,7 +271,7 @@ public final class Expr {
         return sql;
     }
 
-    /** The name of its column. */
+    /** Returns the name of this expression's result column. */
     @Override
     public String toString() {
         return name;

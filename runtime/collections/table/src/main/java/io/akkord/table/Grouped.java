@@ -6,7 +6,16 @@ import io.akkord.table.value.Names;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rows of a table in groups; NULL is a key like any other. */
+/**
+ * Represents a table whose rows are grouped by key, ready to be aggregated. Rows with a NULL key form a group of their
+ * own. Instances are immutable.
+ *
+ * <pre>{@code
+ * Grouped byCity = Tables.in(akkord).csv("sales.csv").groupBy("city");
+ * byCity.agg(Exprs.sum("price").as("total")).show();
+ * byCity.pivot("item", Exprs.sum("price")).show();
+ * }</pre>
+ */
 public final class Grouped {
     private static final int MOST_PIVOT_VALUES = 1000;
 
@@ -18,18 +27,27 @@ public final class Grouped {
         this.keys = keys;
     }
 
-    /** A row for each group, with its keys and these aggregates, in no order. */
+    /**
+     * Returns a lazy table with one row per group, containing the keys followed by the given aggregates. The row order
+     * is unspecified.
+     */
     public Table agg(Expr... aggregates) {
         String positions = keys.isEmpty() ? "()" : Sql.list(keys.size(), i -> Integer.toString(i + 1));
         return table.select(Stream.concat(keys.stream(), Stream.of(aggregates)).toList(), " GROUP BY " + positions);
     }
 
-    /** The keys, and a column {@code count}. */
+    /** Returns a lazy table with the keys of each group and its number of rows, in a column named {@code count}. */
     public Table count() {
         return agg(Exprs.count());
     }
 
-    /** As {@link #pivot(String, List, Expr)} with all values of the column in their order, up to 1,000. Runs a query for them, now. */
+    /**
+     * Creates one result column for each distinct value of a column, in ascending order of the values. This method
+     * immediately runs a query to find the values and blocks until it finishes. To avoid that query, use
+     * {@link #pivot(String, List, Expr)}.
+     *
+     * @throws TableException if the column has more than 1,000 distinct values
+     */
     public Table pivot(String column, Expr aggregate) {
         List<Row> found = table.unnamed()
                 .select(column)
@@ -45,7 +63,14 @@ public final class Grouped {
                 column, found.stream().flatMap(row -> row.values().stream()).toList(), aggregate);
     }
 
-    /** A column for each value, named by it, with the aggregate of the rows that have the value. */
+    /**
+     * Creates one result column for each listed value. Each result column is named after its value and aggregates the
+     * rows of the group that have this value.
+     *
+     * @param column the column whose values become column names
+     * @param aggregate a single aggregate call, such as {@code sum("price")}
+     * @throws TableException if two result columns would have the same name
+     */
     public Table pivot(String column, List<?> values, Expr aggregate) {
         List<Expr> cells = values.stream()
                 .map(value -> aggregate

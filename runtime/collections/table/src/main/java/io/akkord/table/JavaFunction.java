@@ -12,9 +12,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function of the program that queries can call; made by {@link Tables#function}. In SQL it is an argument: {@code sql("select {1}(name)
- * from {0}", people, initials)}. It must be pure, as the engine may call it more or less often than there are rows. What it throws is the
- * cause of the action's {@link TableException}.
+ * Represents a user-defined function (UDF) that is written in Java and called by queries. Create an instance with
+ * {@link Tables#function}, then call {@link #apply} or pass it to a SQL placeholder.
+ *
+ * <p>The function must be deterministic and free of side effects, because the engine does not necessarily call it
+ * exactly once per row. If the function throws, the action fails with a {@link TableException} that has the original
+ * exception as its cause.
+ *
+ * <pre>{@code
+ * Tables tables = Tables.in(akkord);
+ * JavaFunction initial = tables.function(String.class, String.class, s -> s.substring(0, 1));
+ * tables.sql("select {0}(name) from 'people.csv'", initial).show();
+ * }</pre>
  */
 public final class JavaFunction {
     private final FunctionBinding binding;
@@ -32,12 +41,20 @@ public final class JavaFunction {
                 false));
     }
 
-    /** The same function, which is given null for NULL. Otherwise such an argument makes the result NULL, without a call. */
+    /**
+     * Returns a variant of this function that receives {@code null} for NULL arguments. By default, a NULL argument
+     * produces NULL without calling the function.
+     */
     public JavaFunction takingNulls() {
         return new JavaFunction(new FunctionBinding(binding.name() + "_n", binding.signature(), true));
     }
 
-    /** @param arguments expressions or values */
+    /**
+     * Returns an expression that calls this function.
+     *
+     * @param arguments one expression or literal value for each parameter
+     * @throws TableException if the number of arguments is wrong
+     */
     public Expr apply(@Nullable Object... arguments) {
         int parameters = binding.signature().parameters().size();
         if (arguments.length != parameters) {

@@ -1,21 +1,21 @@
 package io.akkord.table;
 
-/** Which rows a join gives. */
+/** Determines which rows a join returns. */
 public enum JoinKind {
-    /** Each pair of partners. */
+    /** Returns every pair of matching rows. */
     INNER,
-    /** Also the left rows without a partner. */
+    /** Returns all matching pairs, plus the unmatched left rows with NULL in the right columns. */
     LEFT,
-    /** Also the right rows without a partner. */
+    /** Returns all matching pairs, plus the unmatched right rows with NULL in the left columns. */
     RIGHT,
-    /** Also all rows without a partner. */
+    /** Returns all matching pairs, plus the unmatched rows of both tables. */
     FULL,
-    /** The left rows that have a partner, each once. */
+    /** Returns each left row that has at least one match, without repeating it for further matches. */
     SEMI,
-    /** The left rows that have none. */
+    /** Returns each left row that has no match. */
     ANTI,
-    /** Each left row with its nearest partner, by the one inequality of the condition. */
+    /** Pairs each left row with its nearest match, as determined by the single inequality in the join condition. */
     ASOF,
-    /** As {@link #ASOF}, and the left rows without a partner. */
+    /** Returns the pairs of {@link #ASOF}, plus the unmatched left rows. */
     ASOF_LEFT
 }

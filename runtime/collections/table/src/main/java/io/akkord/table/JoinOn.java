@@ -3,7 +3,10 @@ package io.akkord.table;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which rows of two tables are partners; made by {@link Exprs#on} and {@link Exprs#using}. A key that is NULL has none. */
+/**
+ * Defines which rows of two tables match in a join. Create a condition with {@link Exprs#on} or {@link Exprs#using}. A
+ * NULL key never matches. Instances are immutable.
+ */
 public final class JoinOn {
     static final JoinOn ALWAYS = new JoinOn(List.of(), List.of());
 
@@ -17,7 +20,7 @@ public final class JoinOn {
         this.conditions = conditions;
     }
 
-    /** A further pair of columns that are equal. */
+    /** Returns a condition that also requires a column of the left table to equal a column of the right table. */
     public JoinOn and(String left, String right) {
         return new JoinOn(
                         Stream.concat(keys.stream(), Stream.of(new Key(left, right)))
@@ -26,6 +29,10 @@ public final class JoinOn {
                 .and(Exprs.left(left).eq(Exprs.right(right)));
     }
 
+    /**
+     * Returns a condition that also requires the given expression to be true. Refer to columns with {@link Exprs#left}
+     * and {@link Exprs#right}.
+     */
     public JoinOn and(Expr condition) {
         return new JoinOn(
                 keys,

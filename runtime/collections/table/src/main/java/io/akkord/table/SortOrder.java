@@ -5,7 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An expression with a direction. NULL comes last in both, unless it is said to come first. */
+/**
+ * Combines an expression with a sort direction. Create a sort key with {@link Exprs#asc} or {@link Exprs#desc}. By
+ * default, NULL sorts last in both directions. Instances are immutable.
+ */
 public final class SortOrder {
     private static final Pattern DIRECTED = Pattern.compile("(?is)(.*\\S)\\s+(?:asc|(desc))");
 
@@ -30,6 +33,7 @@ public final class SortOrder {
         return parts.group(2) == null ? Exprs.asc(parts.group(1)) : Exprs.desc(parts.group(1));
     }
 
+    /** Returns a copy of this sort key that places NULL before all other values. */
     public SortOrder nullsFirst() {
         return new SortOrder(directed, true);
     }

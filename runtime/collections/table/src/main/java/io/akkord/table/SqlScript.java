@@ -9,13 +9,16 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads as much of SQL as it takes to tell what stands outside of strings, quoted names and comments. */
+/**
+ * Splits SQL scripts into statements and finds their placeholders. The methods ignore the contents of string literals,
+ * quoted identifiers and comments, and do not validate the SQL.
+ */
 public final class SqlScript {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d{1,9})}");
 
     private SqlScript() {}
 
-    /** The statements of a script, without semicolons, and without the comments between them. */
+    /** Returns the statements of a script, without the semicolons and comments between them. */
     public static List<String> statements(String script) {
         List<String> statements = new ArrayList<>();
         int begin = 0;
@@ -30,7 +33,7 @@ public final class SqlScript {
         return List.copyOf(statements);
     }
 
-    /** Whether each statement of a script has its semicolon. */
+    /** Returns whether every statement of a script is terminated by a semicolon. An empty script is complete. */
     public static boolean isComplete(String script) {
         String code = SqlTokens.masked(script).strip();
         return code.isEmpty() || code.endsWith(";");
@@ -45,7 +48,10 @@ public final class SqlScript {
         return statements.get(0);
     }
 
-    /** The numbers of the placeholders {@code {0}}, {@code {1}} and so on that a text has, ascending. */
+    /**
+     * Returns the distinct numbers of the placeholders in a SQL string, such as {@code {0}} and {@code {1}}, in
+     * ascending order.
+     */
     public static List<Integer> placeholders(String text) {
         return PLACEHOLDER
                 .matcher(SqlTokens.masked(text))
@@ -56,7 +62,11 @@ public final class SqlScript {
                 .toList();
     }
 
-    /** Puts SQL in the place of each placeholder, by its number. */
+    /**
+     * Replaces each placeholder with SQL text, which is inserted without escaping.
+     *
+     * @param sql returns the replacement for a placeholder number
+     */
     public static String replace(String text, IntFunction<String> sql) {
         StringBuilder filled = new StringBuilder();
         int start = 0;

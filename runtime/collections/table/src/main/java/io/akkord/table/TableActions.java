@@ -16,7 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of a {@link Table}. Each action reads the sources as they are then, and waits for its result. */
+/**
+ * Provides the actions of a {@link Table}, which are the methods that plan or run its query. Each action reads the
+ * current contents of the sources and blocks until its result is available. A failed query throws a
+ * {@link TableException}.
+ */
 public abstract sealed class TableActions permits Table {
     private static final int SHOWN_ROWS = 20;
 
@@ -32,12 +36,15 @@ public abstract sealed class TableActions permits Table {
 
     abstract Table self();
 
-    /** Names and types, as they were when they were first needed. */
+    /**
+     * Returns the names and SQL types of the columns. The schema is determined on first use and then cached in this
+     * object.
+     */
     public List<Column> schema() {
         return heading.columns(() -> runner.unnamed().plan(relation).columns());
     }
 
-    /** The names of the columns. */
+    /** Returns the column names in table order. This may block while a worker inspects the source. */
     public List<String> columns() {
         return heading.names(this::sampledSchema);
     }
@@ -49,29 +56,39 @@ public abstract sealed class TableActions permits Table {
                 .columns());
     }
 
-    /** What was guessed about the files, a line each, with the option that says otherwise. */
+    /**
+     * Returns the assumptions that Akkord made about the input files, such as their delimiter. Each entry describes one
+     * guess and how to override it.
+     */
     public List<String> guesses() {
         return runner.unnamed().plan(relation).facts().guesses();
     }
 
     /**
-     * The rows that this table's files lose under {@link io.akkord.table.format.TextOptions#ignoreErrors}. The columns are
-     * {@code scan_id}, {@code file_id}, {@code file}, {@code line}, {@code column_name}, {@code error_type},
-     * {@code csv_line} and {@code error_message}. Waits until the files are checked, unless an action has done that.
+     * Returns a table of the bad rows that {@link io.akkord.table.format.TextOptions#ignoreErrors} skips in this
+     * table's files. Blocks until the files are checked, unless an earlier action has checked them.
+     *
+     * <p>The columns are {@code scan_id}, {@code file_id}, {@code file}, {@code line}, {@code column_name},
+     * {@code error_type}, {@code csv_line} and {@code error_message}.
      */
     public Table rejects() {
         Runner unnamed = runner.unnamed();
         return new Table(unnamed, SkippedRows.errorsOf(unnamed.skippedBy(unnamed.plan(relation))));
     }
 
-    /** Sources and stages, with their expected rows and bytes and their SQL. */
+    /**
+     * Returns the query plan without running the query. The plan lists the sources and stages, with their SQL and their
+     * estimated rows and bytes.
+     */
     public String explain() {
         return runner.unnamed().plan(relation).explain();
     }
 
     /**
-     * Runs the query, drops its rows, and returns the plan that it has ended with. Each stage shows its real rows, bytes and time, and how
-     * they were distributed over its tasks.
+     * Runs the query, discards its rows and returns the final plan. Each stage shows its actual rows, bytes and time,
+     * and their distribution over its tasks.
+     *
+     * @throws TableException if the query fails, or the cluster version has not been raised after an upgrade
      */
     public String explainAnalyze() {
         if (!RuntimeSession.of(runner.session()).hasNewestVersion()) {
@@ -83,21 +100,37 @@ public abstract sealed class TableActions permits Table {
         return query.explain(unnamed.compute(query.analysis()));
     }
 
+    /** Runs the query and returns the number of rows. */
     public long count() {
         return runner.compute(tasks().count());
     }
 
-    /** All rows, up to {@link Tables#withResultBytes}. */
+    /**
+     * Runs the query and returns all rows. For large results, use {@link #stream()}.
+     *
+     * @throws TableException if the result exceeds the limit of {@link Tables#withResultBytes}
+     */
     public List<Row> rows() {
         Query query = plan();
         return TableTasks.rowsOf(Names.of(query.columns()), runner.compute(tasks().fetch(query)));
     }
 
     /**
-     * All rows as records, up to {@link Tables#withResultBytes}. A component {@code unitPrice} takes the column of that name, else one
-     * such as {@code unit_price}. A value that it cannot hold unchanged is refused.
+     * Runs the query and returns all rows as Java records.
      *
-     * @param type a record, or the type of the only column
+     * <p>Each record component is filled from the column of the same name. If there is no exact match, a component such
+     * as {@code unitPrice} also matches {@code unit_price}. Conversions that would change a value are rejected, such as
+     * 1.5 to an {@code int} or NULL to a primitive type. The entire result is held in this program's heap, so use
+     * {@link #stream(Class)} for large results.
+     *
+     * <pre>{@code
+     * record Sale(String city, double price) {}
+     * List<Sale> sales = Tables.in(akkord).csv("sales.csv").toList(Sale.class);
+     * }</pre>
+     *
+     * @param type a record class, or the value type if the table has a single column
+     * @throws TableException if a component has no column, a value does not fit, or the result exceeds the limit of
+     *     {@link Tables#withResultBytes}
      */
     public <T> List<T> toList(Class<T> type) {
         Query query = plan();
@@ -105,7 +138,17 @@ public abstract sealed class TableActions permits Table {
         return runner.compute(tasks().fetch(query)).rows().stream().map(maker).toList();
     }
 
-    /** All rows, however many: they are stored, and fetched piece by piece. Closing the stream deletes them, unless the table is named. */
+    /**
+     * Runs the query, stores its result and returns a stream that fetches the rows incrementally. The result does not
+     * have to fit in memory. Always close the stream: closing deletes the stored rows, unless the table is
+     * {@linkplain Table#named named}.
+     *
+     * <pre>{@code
+     * try (var rows = Tables.in(akkord).csv("sales.csv").stream()) {
+     *     rows.forEach(System.out::println);
+     * }
+     * }</pre>
+     */
     public Stream<Row> stream() {
         Query query = plan();
         heading.columns(query::columns);
@@ -113,50 +156,66 @@ public abstract sealed class TableActions permits Table {
         return KeptPartitions.rows(runner, query).map(values -> new Row(names, values));
     }
 
-    /** As {@link #stream()}, of records as in {@link #toList}. */
+    /**
+     * Streams the rows like {@link #stream()} and converts them to records like {@link #toList}. The caller must close
+     * the stream.
+     */
     public <T> Stream<T> stream(Class<T> type) {
         Query query = plan();
         Function<List<@Nullable Object>, T> maker = maker(type, query);
         return KeptPartitions.rows(runner, query).map(maker);
     }
 
-    /** The first rows. Partitions are read only until there are enough, unless the first row depends on all. */
+    /**
+     * Returns at most the given number of rows from the start of the table. Reading stops once there are enough rows,
+     * unless the first row depends on all partitions, as it does after a sort.
+     */
     public List<Row> head(int rows) {
         return FirstRows.of(self(), rowCount(rows)).rows();
     }
 
-    /** The first rows in aligned columns; the last line says whether there are more. */
+    /** Formats at most the given number of rows as aligned text. The last line reports whether more rows exist. */
     public String toText(int rows) {
         FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
         return RowFormatter.of(
                 head.columns(), head.rows(), rows, runner.context().zone());
     }
 
-    /** Prints the first 20 rows. */
+    /** Prints the first 20 rows to standard output. */
     public void show() {
         show(SHOWN_ROWS);
     }
 
-    /** Prints {@link #toText}. */
+    /** Prints at most the given number of rows to standard output, in the format of {@link #toText}. */
     public void show(int rows) {
         System.out.println(toText(rows));
     }
 
-    /** Records as in {@link #toList}, which stay on the workers. The table is planned now, and computed with the bag. */
+    /**
+     * Converts this table to a bag of records, which remain on the workers. The conversion follows the rules of
+     * {@link #toList}. The query is planned immediately, but runs only when an action computes the bag.
+     */
     public <T> Bag<T> toBag(Class<T> type) {
         return Bags.in(runner.session()).fromPartitions(tasks().partitions(type));
     }
 
-    /** Computes the rows now, and keeps them durably until the result is closed. Under a {@linkplain Table#named name}, a later run finds them. */
+    /**
+     * Computes the rows immediately and stores them durably until the returned table is closed. If this table is
+     * {@linkplain Table#named named}, a later run of the program reuses the stored rows.
+     */
     public CachedTable cache() {
         return CachedTable.of(runner, plan());
     }
 
+    /**
+     * Returns a writer that saves this table as Parquet, CSV or JSON. Nothing runs until you call one of the writer's
+     * output methods.
+     */
     public TableWriter write() {
         return new TableWriter(self(), false, List.of(), false);
     }
 
-    /** Actions as tasks, for who submits them. */
+    /** Returns the actions of this table as tasks, which you can submit yourself or use in a larger graph. */
     public TableTasks tasks() {
         return new TableTasks(self());
     }

@@ -12,13 +12,21 @@ import io.akkord.table.value.SqlType;
 import io.akkord.table.write.BlockSink;
 import java.util.List;
 
-/** Makes arrays of tables. Apart from {@link Table}, as only who uses it needs the dependency {@code akkord-array}. */
+/**
+ * Converts tables to distributed arrays. This class is separate from {@link Table} because it requires the optional
+ * dependency {@code akkord-array}.
+ */
 public final class TableArrays {
     private TableArrays() {}
 
     /**
-     * The matrix of all rows and columns, with a chunk for each partition. The rows are counted now, and computed again with the array:
-     * {@link Table#cache} a table that is costly. NULL, and a number that the type does not hold, fail that computation.
+     * Returns a matrix of all rows and columns of a table, with one chunk per partition.
+     *
+     * <p>The query runs immediately to count the rows, and again when the array is computed, so
+     * {@linkplain Table#cache cache} an expensive table first. Computing the array fails if a value is NULL or does not
+     * fit the element type.
+     *
+     * @throws TableException if a column is incompatible with the element type, or the element type is complex
      */
     public static Chunked matrix(Table table, DType type) {
         Query query = table.tasks().query();

@@ -10,8 +10,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The actions of a table as tasks, to be submitted with options or to be inputs of other tasks. Each method has the table planned, and
- * waits for that. The tasks of a {@linkplain Table#named named} table are the same in each run of a program.
+ * Provides the actions of a table as tasks, which you can submit with options or pass to other tasks. Each method
+ * blocks while the query is planned, but does not run the query. A {@linkplain Table#named named} table produces the
+ * same tasks in every run of a program.
+ *
+ * <pre>{@code
+ * Task<Long> count = Tables.in(akkord).csv("sales.csv").tasks().count();
+ * String report = akkord.compute(count.map(n -> n + " sales"));
+ * }</pre>
  */
 public final class TableTasks {
     private final Table table;
@@ -20,22 +26,30 @@ public final class TableTasks {
         this.table = table;
     }
 
+    /** Returns a task that collects all rows, subject to the limit of {@link Tables#withResultBytes}. */
     public Task<List<Row>> rows() {
         Query query = table.plan();
         return Task.combine(TableTasks::rowsOf, Names.of(query.columns()), fetch(query));
     }
 
+    /** Returns a task that counts the rows. */
     public Task<Long> count() {
         return fetch(table.select(Exprs.count()).plan()).map(TableTasks::countOf);
     }
 
-    /** The records of each partition, as in {@link Table#toList}, in their order. */
+    /**
+     * Returns one task per partition, in table order. Each task converts its rows to records as {@link Table#toList}
+     * does.
+     */
     public <T> List<Task<List<T>>> partitions(Class<T> type) {
         Query query = query();
         return query.partitions(RecordSink.of(type, query.columns()));
     }
 
-    /** For libraries, which read the partitions in ways of their own. Their number is fixed, so the plan does not adapt. */
+    /**
+     * Returns the planned query, for libraries that process the partitions themselves. The plan is not adaptive, so its
+     * number of partitions is fixed.
+     */
     public Query query() {
         return table.runner.planReading(table.relation, false);
     }
@@ -44,12 +58,18 @@ public final class TableTasks {
         return query.run(new Outputs.Fetched(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
     }
 
-    /** For workers. */
+    /**
+     * Converts a fetched batch to rows. This method is public so that workers can call it, and is not intended for
+     * applications.
+     */
     public static List<Row> rowsOf(List<String> names, Batch batch) {
         return batch.rows().stream().map(values -> new Row(names, values)).toList();
     }
 
-    /** For workers. */
+    /**
+     * Extracts a row count from a fetched batch. This method is public so that workers can call it, and is not intended
+     * for applications.
+     */
     public static long countOf(Batch batch) {
         return (Long) Objects.requireNonNull(batch.rows().get(0).get(0));
     }

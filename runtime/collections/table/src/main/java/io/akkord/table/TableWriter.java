@@ -27,7 +27,18 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Writes a table. Readers see all of it or nothing, whichever process dies. Immutable. */
+/**
+ * Writes a table to a directory, a single file or an output stream. Obtain a writer from {@link TableActions#write}.
+ *
+ * <p>Files and directories are committed atomically: Akkord's readers see either the complete output or none of it,
+ * even if a process crashes. Writers are immutable, so each configuration method returns a new writer.
+ *
+ * <pre>{@code
+ * Table sales = Tables.in(akkord).csv("sales.csv");
+ * sales.write().overwrite().partitionBy("city").parquet("sales-by-city");
+ * long rows = sales.write().file("sales.jsonl.gz");
+ * }</pre>
+ */
 public final class TableWriter {
     /** What makes a spreadsheet run a cell, also after spaces and in the full-width forms of East Asian text. */
     private static final String FORMULA = "^([\\t\\r\\n]|\\s*[-=+@\uff0d\uff1d\uff0b\uff20])";
@@ -44,41 +55,66 @@ public final class TableWriter {
         this.keys = keys;
     }
 
-    /** Replaces all that is at the URL, which may be the table's own source. Without this, a URL that is taken is refused. */
+    /**
+     * Returns a writer that replaces everything at the destination, which may be the table's own source. By default, a
+     * destination that is already in use is rejected.
+     */
     public TableWriter overwrite() {
         return new TableWriter(table, true, keys, escapesFormulas);
     }
 
-    /** Puts the rows into folders {@code column=value}; the files do not repeat these columns. */
+    /**
+     * Returns a writer that divides the rows into Hive-style subdirectories named {@code column=value}. The partition
+     * columns are not stored in the files, and at least one other column must remain. Single-file output cannot be
+     * partitioned.
+     */
     public TableWriter partitionBy(String... columns) {
         return new TableWriter(table, overwrites, Names.requireDistinct(List.of(columns)), escapesFormulas);
     }
 
     /**
-     * Protects people who open CSV or TSV in a spreadsheet: texts and column names that begin with {@code =}, {@code +},
-     * {@code -}, {@code @}, a tab or a line break get an apostrophe in front, so they are not run as formulas. Programs
-     * read the apostrophe as part of the text. Numbers are not changed, and other formats are refused.
+     * Returns a writer that protects spreadsheet users from formula injection in CSV and TSV. Strings and column names
+     * that start with {@code =}, {@code +}, {@code -}, {@code @}, a tab or a line break are prefixed with an
+     * apostrophe.
+     *
+     * <p>Programs that read the file see the apostrophe as part of the string. Numbers are unchanged, and writing any
+     * other format with this option fails.
      */
     public TableWriter escapeFormulas() {
         return new TableWriter(table, overwrites, keys, true);
     }
 
-    /** Has the workers write a folder with a file for each partition, and gives the files. */
+    /**
+     * Runs the query and writes a directory with one Parquet file per partition. The workers write the files in
+     * parallel, and this method blocks until the output is committed.
+     *
+     * @param folder the path or URL of the directory, which {@code akkord.files.allow} must permit on the workers
+     * @return the files that were written
+     * @throws TableException if the query fails, or the directory is not empty and {@link #overwrite} was not called
+     */
     public List<StoredFile> parquet(String folder) {
         return table.runner.compute(task(OutputFormat.PARQUET, folder));
     }
 
-    /** As {@link #parquet}; each file has a header. */
+    /**
+     * Writes a directory of CSV files, each with a header row, and returns the files. See {@link #parquet} for details.
+     */
     public List<StoredFile> csv(String folder) {
         return table.runner.compute(task(OutputFormat.CSV, folder));
     }
 
-    /** As {@link #parquet}, with an object a line. */
+    /**
+     * Writes a directory of JSON Lines files, with one object per line, and returns the files. See {@link #parquet} for
+     * details.
+     */
     public List<StoredFile> json(String folder) {
         return table.runner.compute(task(OutputFormat.JSON, folder));
     }
 
-    /** One writing of a folder as a task: see {@link TableTasks}. */
+    /**
+     * Returns a task that writes the directory once and yields its files. Blocks while the query is planned and the
+     * destination is checked. See {@link TableTasks}.
+     */
     public Task<List<StoredFile>> task(OutputFormat format, String folder) {
         Query query = plan(format);
         List<String> names = Names.of(query.columns());
@@ -98,7 +134,14 @@ public final class TableWriter {
                 Task.literal(sink.folder()), List.of(query.run(new Outputs.Folder(sink, query.columns()))));
     }
 
-    /** Writes one file, {@linkplain OutputFormat#ofName by its ending}, from this program: see {@link #to}. A {@code .json} file is one array. */
+    /**
+     * Runs the query and writes a single file from this program, rather than from the workers. The
+     * {@linkplain OutputFormat#ofName file extension} selects the format and the compression. A {@code .json} file
+     * contains one array. The size limit of {@link #to} applies.
+     *
+     * @return the number of rows written
+     * @throws TableException if the file cannot be written, or exists and {@link #overwrite} was not called
+     */
     public long file(String url) {
         OutputFormat format = OutputFormat.ofName(url);
         boolean isArray =
@@ -126,10 +169,11 @@ public final class TableWriter {
     }
 
     /**
-     * Writes the bytes of one file, once all rows are computed. Text comes a partition at a time; Parquet comes as one result, of at most 1 TiB.
+     * Computes all rows and then writes them to an output stream as the contents of one file. Text formats are fetched
+     * one partition at a time. Parquet is fetched as a single result of at most 1 TiB.
      *
-     * @param out stays open
-     * @return the number of rows
+     * @param out the destination, which this method does not close
+     * @return the number of rows written
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
         return write(format, false, CsvOutput.Target.STREAM, out);

@@ -39,7 +39,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes tables in a session. Immutable; nothing is read until an action or a question about columns needs it. */
+/**
+ * Creates {@linkplain Table tables} from files, databases, Java records and SQL. This class is the entry point of the
+ * table API.
+ *
+ * <p>Instances are immutable, and each configuration method returns a new instance. Files are not read until an action
+ * runs or a method needs their columns. The workers open the files with their own credentials, within the locations
+ * that {@code akkord.files.allow} permits.
+ *
+ * <pre>{@code
+ * Tables tables = Tables.in(akkord);
+ * Table sales = tables.parquet("s3://shop/sales");
+ * tables.sql("select city, sum(price) from {0} group by city", sales).show();
+ * }</pre>
+ */
 public final class Tables {
     private static final long PARTITION_BYTES = 64L << 20;
     private static final long RESULT_BYTES = 256L << 20;
@@ -53,6 +66,7 @@ public final class Tables {
         this.runner = runner;
     }
 
+    /** Returns a factory with default settings whose queries run in the given session. */
     public static Tables in(Session session) {
         return new Tables(new Runner(
                 session,
@@ -65,27 +79,39 @@ public final class Tables {
                 Optional.empty()));
     }
 
-    /** About so many bytes of uncompressed files are read by one task. Default: 64 MiB. */
+    /**
+     * Returns a copy in which each task reads about the given number of uncompressed bytes. Smaller partitions increase
+     * parallelism. The default is 64 MiB.
+     *
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public Tables withPartitionBytes(long bytes) {
         return new Tables(runner.sized(positive(bytes), runner.resultBytes()));
     }
 
-    /** Rows that would take more of this program's heap at once are refused. Default: 256 MiB. */
+    /**
+     * Returns a copy with another limit on the heap that a collected result may occupy in this program. Larger results
+     * are rejected. The default is 256 MiB.
+     *
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public Tables withResultBytes(long bytes) {
         return new Tables(runner.sized(runner.partitionBytes(), positive(bytes)));
     }
 
     /**
-     * Tells a listener the {@linkplain Table#guesses guesses} of each plan, the number of rows that each action skips,
-     * and warnings about written CSV, in the thread that has asked for it. Without a listener, they go to the {@link System.Logger} named after this class.
+     * Returns a copy that sends notices to a listener instead of the {@link System.Logger} named after this class. The
+     * listener receives the {@linkplain Table#guesses guesses} of each plan, the number of rows that each action skips,
+     * and warnings about CSV output. It runs in the thread that called the action.
      */
     public Tables onGuess(Consumer<String> listener) {
         return new Tables(runner.telling(Notices.to(listener)));
     }
 
     /**
-     * The time zone in which queries take instants apart, convert them to and from local times, and print them. An action uses the
-     * zone of the table on which it is called, for all that it reads. Default: UTC.
+     * Returns a copy whose queries use the given time zone to extract date parts from instants, convert local times and
+     * print instants. The default is UTC. An action applies the zone of the table on which it is called to all of its
+     * inputs.
      */
     public Tables withTimeZone(ZoneId zone) {
         if (!TimeZoneBinding.of(zone).isEmpty()) {
@@ -95,115 +121,172 @@ public final class Tables {
     }
 
     /**
-     * Adds a macro for the SQL and the expressions of the tables that the result makes, or replaces the one of its name. Waits until a
-     * worker has checked it.
+     * Returns a copy with a SQL macro, which its queries and expressions can call. An existing macro of the same name
+     * is replaced. Blocks until a worker has validated the definition.
      *
-     * @param definition what follows CREATE MACRO in DuckDB, such as {@code gross(x) as x * 1.19} or {@code sales_in(c) as table from
-     *     'sales.csv' where city = c}
+     * @param definition the text after {@code CREATE MACRO} in DuckDB, such as {@code gross(x) as x * 1.19} or
+     *     {@code sales_in(c) as table from 'sales.csv' where city = c}
      */
     public Tables withMacro(String definition) {
         return withMacro(definition, Map.of());
     }
 
-    /** As {@link #withMacro(String)}, for a macro that reads tables by these names. */
+    /**
+     * Adds a macro like {@link #withMacro(String)}, and lets its definition refer to the given tables by their map
+     * keys.
+     */
     public Tables withMacro(String definition, Map<String, ? extends Table> tables) {
         SqlContext.Macro macro = new SqlResolver(runner.forStatement()).macro(definition, tables);
         return new Tables(runner.in(runner.context().with(macro)));
     }
 
-    /** @param url of a file or a folder, or a pattern such as {@code s3://bucket/sales/2026-*.parquet} */
+    /**
+     * Returns a lazy table that reads Parquet files. Queries fetch only the columns they need and skip row groups that
+     * cannot match their filters.
+     *
+     * @param url the path or URL of a file or directory, or a pattern such as {@code s3://bucket/sales/2026-*.parquet}
+     */
     public Table parquet(String url) {
         return parquet(url, ParquetOptions.defaults());
     }
 
+    /** Reads Parquet files like {@link #parquet(String)}, with the given options. */
     public Table parquet(String url, ParquetOptions options) {
         return from(ParquetSource.of(List.of(url), options));
     }
 
-    /** CSV or TSV, perhaps compressed, by a URL as for {@link #parquet(String)}. How it is written is {@linkplain Table#guesses guessed}. */
+    /**
+     * Returns a lazy table that reads CSV or TSV files, which may be compressed.
+     *
+     * <p>Akkord infers the delimiter, header, encoding and column types from a sample, and {@link Table#guesses} lists
+     * its assumptions. If the sample is ambiguous, or a needed value does not fit its column, the query fails and
+     * suggests an option. Set options with {@link #csv(String, CsvOptions)}.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     */
     public Table csv(String url) {
         return csv(url, CsvOptions.defaults());
     }
 
+    /** Reads CSV or TSV files like {@link #csv(String)}. The given options override automatic detection. */
     public Table csv(String url, CsvOptions options) {
         return from(CsvSource.of(List.of(url), options));
     }
 
-    /** JSON or JSON Lines, as for {@link #csv(String)}. */
+    /**
+     * Returns a lazy table that reads JSON or JSON Lines files, which may be compressed. The columns and their types
+     * are inferred from a sample.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     */
     public Table json(String url) {
         return json(url, JsonOptions.defaults());
     }
 
+    /** Reads JSON files like {@link #json(String)}, with the given options. */
     public Table json(String url, JsonOptions options) {
         return from(JsonSource.of(List.of(url), options));
     }
 
-    /** A sheet of Excel workbooks, by a URL as for {@link #parquet(String)}. Workers need {@code com.fasterxml.woodstox:woodstox-core}. */
+    /**
+     * Returns a lazy table that reads the first visible sheet of each Excel workbook. The workers need
+     * {@code com.fasterxml.woodstox:woodstox-core}.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     */
     public Table excel(String url) {
         return excel(url, ExcelOptions.defaults());
     }
 
+    /** Reads workbooks like {@link #excel(String)}, with options such as the sheet and the cell range. */
     public Table excel(String url, ExcelOptions options) {
         return from(ExcelSource.of(List.of(url), options));
     }
 
-    /** Avro container files, by a URL as for {@link #parquet(String)}. Workers need {@code org.apache.avro:avro}. */
+    /**
+     * Returns a lazy table that reads Avro container files. The workers need {@code org.apache.avro:avro}.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     */
     public Table avro(String url) {
         return avro(url, AvroOptions.defaults());
     }
 
+    /** Reads Avro files like {@link #avro(String)}, with the given options. */
     public Table avro(String url, AvroOptions options) {
         return from(AvroSource.of(List.of(url), options));
     }
 
     /**
-     * Reads the current version of a Delta Lake table. The workers need the artifact {@code akkord-table-delta}.
+     * Returns a lazy table that reads the current version of a Delta Lake table. The workers need the artifact
+     * {@code akkord-table-delta}.
      *
-     * @param url of the folder that contains {@code _delta_log}
+     * @param url the path or URL of the directory that contains {@code _delta_log}
      */
     public Table delta(String url) {
         return delta(url, TableVersion.latest());
     }
 
-    /** As {@link #delta(String)}, for a version by its number or time. */
+    /** Reads a Delta Lake table like {@link #delta(String)}, at a version selected by number or time. */
     public Table delta(String url, TableVersion version) {
         return from(LakeSource.of(LakeSource.DELTA, List.of(url), version.given()));
     }
 
     /**
-     * Reads the current snapshot of an Apache Iceberg table. The workers need the artifact {@code akkord-table-iceberg}.
+     * Returns a lazy table that reads the current snapshot of an Apache Iceberg table. The workers need the artifact
+     * {@code akkord-table-iceberg}.
      *
-     * @param url of the table's folder, or of one of its {@code metadata.json} files
+     * @param url the path or URL of the table's directory, or of one of its {@code metadata.json} files
      */
     public Table iceberg(String url) {
         return iceberg(url, TableVersion.latest());
     }
 
-    /** As {@link #iceberg(String)}, for any version. */
+    /** Reads an Iceberg table like {@link #iceberg(String)}, at the given version, snapshot, branch or tag. */
     public Table iceberg(String url, TableVersion version) {
         return from(LakeSource.of(LakeSource.ICEBERG, List.of(url), version.given()));
     }
 
-    /** The rows of a query to a database, whose driver the workers have. Waits until one has asked for the columns. */
+    /**
+     * Returns a table with the result of a database query, which runs once per action. Blocks until a worker has
+     * retrieved the column types. The workers need the JDBC driver, and {@code akkord.files.allow} must permit the URL.
+     *
+     * @param url a JDBC URL without a password
+     * @param query a query in the database's own SQL dialect
+     */
     public Table jdbc(String url, String query) {
         return jdbc(url, query, JdbcOptions.defaults());
     }
 
+    /**
+     * Reads a database query like {@link #jdbc(String, String)}, with options for credentials, parallel reading and
+     * pushdown.
+     */
     public Table jdbc(String url, String query, JdbcOptions options) {
         return new Table(runner, Runner.reported(() -> JdbcSource.relation(runner.session(), url, query, options)));
     }
 
-    /** The rows of any source. */
+    /** Returns a lazy table that reads a custom source. */
     public Table from(TableSource source) {
         return new Table(runner, new Relation.Scan(source));
     }
 
-    /** For libraries: the rows that tasks give, which run with each query. */
+    /**
+     * Returns a table whose partitions are produced by tasks, which run as part of each query. This method is intended
+     * for libraries.
+     *
+     * @param facts the columns and size estimates for the query planner
+     */
     public Table from(TableFacts facts, List<Task<Partition>> partitions) {
         return new Table(runner, new Relation.Computed(facts, partitions));
     }
 
-    /** A row for each record, and a column for each component. The records are read now, and travel with each query. */
+    /**
+     * Returns a table with one row per record and one column per record component. The records are read immediately and
+     * sent to the workers with each query.
+     *
+     * @throws TableException if the list is empty; use {@link #of(List, Class)} in that case
+     */
     public Table of(List<? extends Record> records) {
         if (records.isEmpty()) {
             throw new TableException(
@@ -212,12 +295,17 @@ public final class Tables {
         return given(records, records.get(0).getClass());
     }
 
-    /** As {@link #of(List)}, for a list that may be empty. */
+    /**
+     * Creates a table like {@link #of(List)}, but takes the columns from the record class, so the list may be empty.
+     */
     public <R extends Record> Table of(List<R> records, Class<R> type) {
         return given(records, type);
     }
 
-    /** The records of a bag, which is computed with each query. Decimals get nine places and times microseconds; finer ones are refused. */
+    /**
+     * Returns a table with the records of a bag, which is recomputed for each query. Decimals are stored with nine
+     * decimal places and times with microsecond precision. More precise values are rejected.
+     */
     public <R extends Record> Table of(Bag<R> bag, Class<R> type) {
         List<Column> columns = TypeInference.columns(type, List.of());
         List<Task<Partition>> partitions = bag.partitions().stream()
@@ -246,38 +334,56 @@ public final class Tables {
     }
 
     /**
-     * A query in DuckDB's dialect. It may name files, as in {@code from 'sales/*.csv'}. Waits until a worker has parsed it.
-     * If a PIVOT does not list its values, a query for them runs now.
+     * Returns a lazy table for a SQL query in DuckDB's dialect. The query can read files directly, as in
+     * {@code from 'sales.csv'}.
      *
-     * @param arguments stand where the text has {@code {0}}, {@code {1}} and so on, outside of strings and comments: tables,
-     *     expressions, Java functions, or values, which never become part of the text
+     * <p>The placeholders {@code {0}}, {@code {1}} and so on refer to the arguments, except inside string literals and
+     * comments. Values are bound as parameters, so they cannot inject SQL. This method blocks until a worker has parsed
+     * the query. If a {@code PIVOT} does not list its values, this method also runs a query to find them.
+     *
+     * <pre>{@code
+     * Tables tables = Tables.in(akkord);
+     * Table sales = tables.csv("sales.csv");
+     * tables.sql("select item, price from {0} where city = {1}", sales, "Berlin").show();
+     * }</pre>
+     *
+     * @param text exactly one query
+     * @param arguments tables, expressions, Java functions or values
+     * @throws TableException if the query cannot be parsed, or the placeholders do not match the arguments
      */
     public Table sql(String text, @Nullable Object... arguments) {
         return sql(text, Map.of(), arguments);
     }
 
-    /** As {@link #sql(String, Object...)}, and knows tables by names. Those that the text does not mention are not looked at. */
+    /**
+     * Creates a query like {@link #sql(String, Object...)}, and lets it refer to the given tables by their map keys.
+     * Tables that the query does not mention are not inspected.
+     */
     public Table sql(String text, Map<String, ? extends Table> tables, @Nullable Object... arguments) {
         return new SqlResolver(runner.forStatement()).query(text, tables, arguments);
     }
 
     /**
-     * A function for queries, which travels as any {@link io.akkord.api.Operation} does. Waits until a worker has looked at it.
+     * Creates a user-defined function with one parameter. The function must be pure, and is sent to the workers like
+     * any {@link io.akkord.api.Operation}. Blocks until a worker has inspected it. See {@link JavaFunction} for an
+     * example.
      *
-     * @param parameter Boolean, Integer, Long, Double, String, an enum, BigInteger, BigDecimal, LocalDate, LocalDateTime or Instant
-     * @param result what a record's component may be; a record is a struct, an array a list, and null NULL
+     * @param parameter Boolean, Integer, Long, Double, String, an enum, BigInteger, BigDecimal, LocalDate,
+     *     LocalDateTime or Instant
+     * @param result any type supported as a record component; a record becomes a struct, an array becomes a list, and
+     *     {@code null} becomes NULL
      */
     public <A, R> JavaFunction function(Class<A> parameter, Class<R> result, Operation1<A, R> function) {
         return JavaFunction.of(runner, function, result, parameter);
     }
 
-    /** As {@link #function(Class, Class, Operation1)}, of two arguments. */
+    /** Creates a user-defined function with two parameters. See {@link #function(Class, Class, Operation1)}. */
     public <A, B, R> JavaFunction function(
             Class<A> first, Class<B> second, Class<R> result, Operation2<A, B, R> function) {
         return JavaFunction.of(runner, function, result, first, second);
     }
 
-    /** As {@link #function(Class, Class, Operation1)}, of three arguments. */
+    /** Creates a user-defined function with three parameters. See {@link #function(Class, Class, Operation1)}. */
     public <A, B, C, R> JavaFunction function(
             Class<A> first, Class<B> second, Class<C> third, Class<R> result, Operation3<A, B, C, R> function) {
         return JavaFunction.of(runner, function, result, first, second, third);

@@ -1,2 +1,5 @@
-/** Lazy tables and SQL: begin with {@link io.akkord.table.Tables}. For programs, from any thread. */
+/**
+ * Provides lazy, distributed tables that you query with SQL or Java methods. Start with {@link io.akkord.table.Tables}.
+ * Tables and expressions can be shared between threads.
+ */
 package io.akkord.table;

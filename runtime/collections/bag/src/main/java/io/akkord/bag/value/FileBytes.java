@@ -1,4 +1,9 @@
 package io.akkord.bag.value;
 
-/** A whole file as it is stored, compressed or not. */
+/**
+ * Holds the complete contents of a file.
+ *
+ * @param url the path or URL of the file
+ * @param bytes the stored bytes, which are not decompressed
+ */
 public record FileBytes(String url, byte[] bytes) {}

@@ -1,2 +1,2 @@
-/** The records that bags make themselves. For programs, from any thread. */
+/** Provides the record types that bag operations produce: pairs, groups and file contents. */
 package io.akkord.bag.value;

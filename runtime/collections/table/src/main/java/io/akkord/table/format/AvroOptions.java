@@ -2,17 +2,24 @@ package io.akkord.table.format;
 
 import java.util.List;
 
-/** How Avro files are read. */
+/**
+ * Configures how Avro files are read. See {@link FileOptions} for the available options.
+ *
+ * @param given the options that have been set explicitly
+ */
 public record AvroOptions(List<Option> given) implements FileOptions<AvroOptions> {
 
+    /** Creates the options from an immutable copy of the list. */
     public AvroOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static AvroOptions defaults() {
         return new AvroOptions(List.of());
     }
 
+    /** Returns a copy with the given option, replacing any option of the same name. */
     @Override
     public AvroOptions with(Option option) {
         return new AvroOptions(option.among(given));

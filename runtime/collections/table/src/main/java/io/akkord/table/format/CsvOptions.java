@@ -2,102 +2,124 @@ package io.akkord.table.format;
 
 import java.util.List;
 
-/** How CSV and TSV are read, as in {@code CsvOptions.defaults().delim(';').decimalSeparator(',')}. */
+/**
+ * Configures how CSV and TSV files are read. Properties that you do not set are detected from the files or have the
+ * documented default. Instances are immutable, and each setter returns a modified copy.
+ *
+ * <pre>{@code
+ * CsvOptions german = CsvOptions.defaults().delim(';').decimalSeparator(',').dateOrder("dmy");
+ * Tables.in(akkord).csv("sales.csv", german).show();
+ * }</pre>
+ *
+ * @param given the options that have been set explicitly
+ */
 public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> {
+    /** Creates the options from an immutable copy of the list. */
     public CsvOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static CsvOptions defaults() {
         return new CsvOptions(List.of());
     }
 
+    /** Returns a copy with the given option, replacing any option of the same name. */
     @Override
     public CsvOptions with(Option option) {
         return new CsvOptions(option.among(given));
     }
 
-    /** What stands between cells. */
+    /** Sets the character that separates cells. By default, a comma, semicolon, tab or vertical bar is detected. */
     public CsvOptions delim(char separator) {
         return with("delim", separator);
     }
 
-    /** A delimiter of any characters, such as {@code ::}. */
+    /** Sets a delimiter of up to 16 characters, such as {@code ::}. */
     public CsvOptions delim(String separator) {
         return with("delim", separator);
     }
 
-    /** The character around cells; empty if there is none. Default: {@code "}. */
+    /** Sets the quote character, which is a double quote by default. An empty string disables quoting. */
     public CsvOptions quote(String quote) {
         return with("quote", quote);
     }
 
-    /** What stands before a quote inside quotes. Default: another quote. */
+    /** Sets the character that escapes a quote inside a quoted cell. By default, a quote is escaped by doubling it. */
     public CsvOptions escape(char escape) {
         return with("escape", escape);
     }
 
-    /** Lines that begin with it are passed over. */
+    /** Skips lines that start with the given character. */
     public CsvOptions comment(char mark) {
         return with("comment", mark);
     }
 
-    /** How many rows of each file stand above the table, empty ones too. */
+    /**
+     * Skips the given number of rows at the start of each file, counting empty rows. By default, title rows are
+     * detected.
+     */
     public CsvOptions skip(int rows) {
         return with("skip", rows);
     }
 
-    /** How many rows of each file stand below the table, without the empty ones. */
+    /** Skips the given number of rows at the end of each file, not counting empty rows. */
     public CsvOptions skipFooter(int rows) {
         return with("skip_footer", rows);
     }
 
-    /** Whether the first row of the table has the names of the columns. */
+    /** Sets whether the first row of the table contains the column names. By default, the header is detected. */
     public CsvOptions header(boolean hasNames) {
         return with("header", hasNames);
     }
 
-    /** Names for the columns from the left, in place of any in the files. */
+    /** Names the columns from left to right, replacing any names in the files. */
     public CsvOptions names(String... names) {
         return with(new Option("names", List.of(names)));
     }
 
-    /** Whether all columns without a given type are text. Default: no. */
+    /** Sets whether all columns without an explicit type are read as strings. The default is false. */
     public CsvOptions allVarchar(boolean areText) {
         return with("all_varchar", areText);
     }
 
-    /** A point or a comma. */
+    /** Sets the decimal separator, which must be a period or a comma. */
     public CsvOptions decimalSeparator(char mark) {
         return with("decimal_separator", mark);
     }
 
-    /** A point, a comma, a space or an apostrophe. */
+    /** Sets the thousands separator, which must be a period, comma, space or apostrophe. */
     public CsvOptions thousands(char mark) {
         return with("thousands", mark);
     }
 
-    /** What means null in any column, as an empty cell does. Default: {@code NA} and the like, but not in text. */
+    /**
+     * Sets the strings that mean NULL in every column, in addition to an empty cell. By default, markers such as
+     * {@code NA} mean NULL except in string columns.
+     */
     public CsvOptions nullstr(String... texts) {
         return with(new Option("nullstr", List.of(texts)));
     }
 
-    /** Whether {@code ""} is null rather than an empty text. Default: in files that put even numbers in quotes. */
+    /**
+     * Sets whether {@code ""} means NULL instead of an empty string. By default, it means NULL only in files that also
+     * quote their numbers.
+     */
     public CsvOptions allowQuotedNulls(boolean areNull) {
         return with("allow_quoted_nulls", areNull);
     }
 
-    /** Whether rows with too few cells are filled with nulls. Default: they are refused. */
+    /** Sets whether rows with too few cells are padded with NULL. By default, such rows are rejected. */
     public CsvOptions nullPadding(boolean areFilled) {
         return with("null_padding", areFilled);
     }
 
-    /** Whether a row without any value is a row of nulls. Default: it is passed over. */
+    /** Sets whether a row without values becomes a row of NULLs. By default, empty rows are skipped. */
     public CsvOptions keepEmptyRows(boolean areKept) {
         return with("keep_empty_rows", areKept);
     }
 
-    /** Whether spaces around a cell are removed; inside quotes they stay. Default: yes. */
+    /** Sets whether spaces around a cell are removed. Spaces inside quotes are always kept. The default is true. */
     public CsvOptions trim(boolean areRemoved) {
         return with("trim", areRemoved);
     }

@@ -3,68 +3,87 @@ package io.akkord.table.format;
 import java.util.List;
 import java.util.Map;
 
-/** How the sheets of Excel workbooks are read. What is not set is guessed. */
+/**
+ * Configures how Excel sheets are read. Properties that you do not set are detected from the workbook. Instances are
+ * immutable, and each setter returns a modified copy.
+ *
+ * <pre>{@code
+ * ExcelOptions orders = ExcelOptions.defaults().sheet("Orders").range("B3:F");
+ * Tables.in(akkord).excel("sales.xlsx", orders).show();
+ * }</pre>
+ *
+ * @param given the options that have been set explicitly
+ */
 public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptions> {
 
+    /** Creates the options from an immutable copy of the list. */
     public ExcelOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static ExcelOptions defaults() {
         return new ExcelOptions(List.of());
     }
 
+    /** Returns a copy with the given option, replacing any option of the same name. */
     @Override
     public ExcelOptions with(Option option) {
         return new ExcelOptions(option.among(given));
     }
 
-    /** The name of the sheet, in any case. Default: the first sheet that is not hidden. */
+    /** Selects a sheet by its case-insensitive name. The default is the first visible sheet. */
     public ExcelOptions sheet(String name) {
         return with("sheet", name);
     }
 
-    /** The cells of the table with its header, such as {@code B3:F90}, {@code A5:Z} or {@code E:Z}. */
+    /** Selects the cells to read, including the header, such as {@code B3:F90}, {@code A5:Z} or {@code E:Z}. */
     public ExcelOptions range(String cells) {
         return with("range", cells);
     }
 
-    /** Whether the first row has the names of the columns. */
+    /** Sets whether the first row contains the column names. By default, the header is detected. */
     public ExcelOptions header(boolean hasNames) {
         return with("header", hasNames);
     }
 
-    /** Whether the table ends at its first empty row. Otherwise empty rows are left out. */
+    /** Sets whether reading stops at the first empty row. With false, empty rows are skipped. */
     public ExcelOptions stopAtEmpty(boolean stops) {
         return with("stop_at_empty", stops);
     }
 
-    /** Leaves out so many of the last rows that are not empty, such as totals. */
+    /** Skips the given number of non-empty rows at the end of the table, such as totals. */
     public ExcelOptions skipFooter(int rows) {
         return with("skip_footer", rows);
     }
 
-    /** Whether all columns are text. Dates are then spelled in ISO 8601. Default: no. */
+    /** Sets whether all columns are read as strings, with dates in ISO 8601 format. The default is false. */
     public ExcelOptions allVarchar(boolean isAllText) {
         return with("all_varchar", isAllText);
     }
 
-    /** Whether a column without values is {@code VARCHAR} rather than {@code DOUBLE}. Default: yes. */
+    /** Sets whether a column without values is {@code VARCHAR} instead of {@code DOUBLE}. The default is true. */
     public ExcelOptions emptyAsVarchar(boolean isText) {
         return with("empty_as_varchar", isText);
     }
 
-    /** Whether cells with errors, formulas without a result and values that do not fit their type are null. Default: no. */
+    /**
+     * Sets whether error cells, formulas without a saved result and values of the wrong type are read as NULL. The
+     * default is false.
+     */
     public ExcelOptions ignoreErrors(boolean areNull) {
         return with("ignore_errors", areNull);
     }
 
-    /** The most that a workbook may unpack to. Default: 100 times its size, but at least 100 MiB and at most 8 GiB. */
+    /**
+     * Sets the maximum uncompressed size of a workbook in bytes. The default is 100 times the file size, but at least
+     * 100 MiB and at most 8 GiB.
+     */
     public ExcelOptions maxUnpackedSize(long bytes) {
         return with("max_unpacked_size", bytes);
     }
 
-    /** The types of some columns by their names, as for {@link TextOptions#types}. */
+    /** Sets the SQL types of individual columns by name, like {@link TextOptions#types}. */
     public ExcelOptions types(Map<String, String> types) {
         return with(CsvOptions.defaults().types(types).given().get(0));
     }

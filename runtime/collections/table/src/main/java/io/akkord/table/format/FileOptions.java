@@ -3,46 +3,66 @@ package io.akkord.table.format;
 import java.util.List;
 import java.util.Map;
 
-/** What can be said of files of any format. Each method gives a changed copy, and is named as its option in SQL. */
+/**
+ * Defines the read options that all file formats share. Each setter returns a modified copy and is named after its SQL
+ * option, so {@code unionByName} sets {@code union_by_name}.
+ *
+ * @param <O> the concrete options type
+ */
 public sealed interface FileOptions<O extends FileOptions<O>>
         permits AvroOptions, ExcelOptions, ParquetOptions, TextOptions {
-    /** What was said so far. */
+    /** Returns the options that have been set explicitly. */
     List<Option> given();
 
-    /** An unknown name or a wrong value is refused when a table is made with it. */
+    /**
+     * Returns a copy with the given option, replacing any option of the same name. An unknown name or invalid value is
+     * rejected when a table is created with these options.
+     */
     O with(Option option);
 
-    /** Sets an option by its name in SQL. */
+    /** Sets an option by its SQL name, using the string form of the value. */
     default O with(String name, Object value) {
         return with(new Option(name, List.of(value.toString())));
     }
 
-    /** Whether files may have different columns; what a file lacks is null. Default: no. */
+    /**
+     * Sets whether files may have different columns. Columns that a file lacks are filled with NULL. The default is
+     * false.
+     */
     default O unionByName(boolean isAllowed) {
         return with("union_by_name", isAllowed);
     }
 
-    /** Whether folders named {@code key=value} become columns. By default they do, except those that the URL spells out. */
+    /**
+     * Sets whether directories named {@code key=value} become columns. By default they do, except for directories that
+     * the URL includes before its first wildcard.
+     */
     default O hivePartitioning(boolean areColumns) {
         return with("hive_partitioning", areColumns);
     }
 
-    /** The SQL types of some partition keys. By default a key has the type that Akkord wrote, or else a guessed one. */
+    /**
+     * Sets the SQL types of individual partition keys. By default, a key has the type with which Akkord wrote it, or an
+     * inferred type if another program wrote it.
+     */
     default O hiveTypes(Map<String, String> types) {
         return with(Option.ofMap("hive_types", types));
     }
 
-    /** Whether partition keys without a {@linkplain #hiveTypes given type} may be other than text. Default: yes. */
+    /**
+     * Sets whether types are detected for partition keys without an {@linkplain #hiveTypes explicit type}. With false,
+     * such keys are strings. The default is true.
+     */
     default O hiveTypesAutocast(boolean areTyped) {
         return with("hive_types_autocast", areTyped);
     }
 
-    /** Whether a column {@code filename} says where each row is from. Default: no. */
+    /** Sets whether to add a column {@code filename} with the source file of each row. The default is false. */
     default O filename(boolean isColumn) {
         return with("filename", isColumn);
     }
 
-    /** Adds a column of this name that says where each row is from. */
+    /** Adds a column of the given name with the source file of each row. */
     default O filename(String column) {
         return with("filename", column);
     }

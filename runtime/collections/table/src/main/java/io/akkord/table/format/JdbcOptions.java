@@ -2,36 +2,64 @@ package io.akkord.table.format;
 
 import java.util.List;
 
-/** How a database is read. Each method gives a changed copy. */
+/**
+ * Configures how a table is read from a database. Instances are immutable, and each setter returns a modified copy.
+ * Passwords are supplied on the workers so that they are never stored in the journal.
+ *
+ * <pre>{@code
+ * JdbcOptions login = JdbcOptions.defaults().user("reader").passwordVariable("AKKORD_JDBC_SHOP");
+ * Tables.in(akkord).jdbc("jdbc:postgresql://db/shop", "select * from orders", login).show();
+ * }</pre>
+ *
+ * @param given the options that have been set explicitly
+ */
 public record JdbcOptions(List<Option> given) {
+    /** Creates the options from an immutable copy of the list. */
     public JdbcOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static JdbcOptions defaults() {
         return new JdbcOptions(List.of());
     }
 
+    /** Sets the database user name. */
     public JdbcOptions user(String name) {
         return with("user", name);
     }
 
-    /** The environment variable of the workers that holds the password. Its name begins with {@code AKKORD_JDBC_}. */
+    /**
+     * Reads the password from an environment variable on the workers. The variable name must start with
+     * {@code AKKORD_JDBC_}.
+     */
     public JdbcOptions passwordVariable(String name) {
         return with("password_variable", name);
     }
 
-    /** The file that holds the password, by an absolute path that the workers may read. */
+    /**
+     * Reads the password from a file, given as an absolute path that the workers are allowed to read. Queries on these
+     * workers can also read that file.
+     */
     public JdbcOptions passwordFile(String path) {
         return with("password_file", path);
     }
 
-    /** Reads equal ranges of a column of numbers, dates or timestamps side by side, each in a transaction of its own. */
+    /**
+     * Reads the query in parallel by dividing a column into ranges of equal width. Each range uses its own transaction,
+     * so a row whose value in this column changes concurrently may be read twice or missed.
+     *
+     * @param column a numeric, date or timestamp column
+     * @param partitions the number of ranges
+     */
     public JdbcOptions splitBy(String column, int partitions) {
         return with("split_by", column).with("partitions", partitions);
     }
 
-    /** Whether the filters, columns and limit of a table's query are added to the query that the database gets. Default: yes. */
+    /**
+     * Sets whether filters, the column selection and the limit are pushed down into the database query. The default is
+     * true.
+     */
     public JdbcOptions pushdown(boolean isEnabled) {
         return with("pushdown", isEnabled);
     }

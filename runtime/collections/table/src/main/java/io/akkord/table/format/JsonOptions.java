@@ -2,16 +2,24 @@ package io.akkord.table.format;
 
 import java.util.List;
 
-/** How JSON and JSON Lines are read. */
+/**
+ * Configures how JSON and JSON Lines files are read. See {@link TextOptions} and {@link FileOptions} for the available
+ * options.
+ *
+ * @param given the options that have been set explicitly
+ */
 public record JsonOptions(List<Option> given) implements TextOptions<JsonOptions> {
+    /** Creates the options from an immutable copy of the list. */
     public JsonOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static JsonOptions defaults() {
         return new JsonOptions(List.of());
     }
 
+    /** Returns a copy with the given option, replacing any option of the same name. */
     @Override
     public JsonOptions with(Option option) {
         return new JsonOptions(option.among(given));

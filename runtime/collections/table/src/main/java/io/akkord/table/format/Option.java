@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One thing that is said about how to read.
+ * Holds a single read option.
  *
- * @param name as in SQL, such as {@code decimal_separator}
- * @param values one, but for lists; of a map, keys and values in turn
+ * @param name the option's SQL name, such as {@code decimal_separator}
+ * @param values a single value, the elements of a list, or the alternating keys and values of a map
  */
 public record Option(String name, List<String> values) {
+    /** Creates an option with an immutable copy of the values. */
     public Option {
         values = List.copyOf(values);
     }
@@ -32,6 +33,7 @@ public record Option(String name, List<String> values) {
                 .toList();
     }
 
+    /** Returns the option in the form {@code name = value}. */
     @Override
     public String toString() {
         return name + " = " + String.join(", ", values);

@@ -3,27 +3,40 @@ package io.akkord.table.format;
 import java.util.List;
 import java.util.Map;
 
-/** How Parquet files are read. */
+/**
+ * Configures how Parquet files are read. Instances are immutable, and each setter returns a modified copy.
+ *
+ * @param given the options that have been set explicitly
+ */
 public record ParquetOptions(List<Option> given) implements FileOptions<ParquetOptions> {
+    /** Creates the options from an immutable copy of the list. */
     public ParquetOptions {
         given = List.copyOf(given);
     }
 
+    /** Returns an instance in which no option is set explicitly. */
     public static ParquetOptions defaults() {
         return new ParquetOptions(List.of());
     }
 
+    /** Returns a copy with the given option, replacing any option of the same name. */
     @Override
     public ParquetOptions with(Option option) {
         return new ParquetOptions(option.among(given));
     }
 
-    /** Casts some columns, by their names, to types such as {@code DOUBLE}. Unlike the types that Akkord chooses, these may round values. */
+    /**
+     * Casts the named columns to SQL types such as {@code DOUBLE}. Unlike Akkord's automatic conversions, these casts
+     * may round values.
+     */
     public ParquetOptions types(Map<String, String> types) {
         return with(Option.ofMap("types", types));
     }
 
-    /** Whether a column {@code file_row_number} has the position of each row in its file, from 0. Default: no. */
+    /**
+     * Sets whether to add a column {@code file_row_number} with the zero-based position of each row in its file. The
+     * default is false.
+     */
     public ParquetOptions fileRowNumber(boolean isColumn) {
         return with("file_row_number", isColumn);
     }

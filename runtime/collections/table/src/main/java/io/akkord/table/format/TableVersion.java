@@ -3,33 +3,43 @@ package io.akkord.table.format;
 import java.time.Instant;
 import java.util.List;
 
-/** Which version of a Delta Lake or Iceberg table is read. It has the columns that the table had at that version. */
+/**
+ * Selects the version of a Delta Lake or Iceberg table to read (time travel). The result has the columns of that
+ * version, except that an Iceberg branch has the current columns.
+ *
+ * <pre>{@code
+ * Tables.in(akkord).delta("s3://lake/orders", TableVersion.number(7)).show();
+ * }</pre>
+ *
+ * @param given the options that identify the version; empty for the latest version
+ */
 public record TableVersion(List<Option> given) {
+    /** Creates a version selector with an immutable copy of the options. */
     public TableVersion {
         given = List.copyOf(given);
     }
 
-    /** The version that is current when an action plans its query. */
+    /** Selects the version that is current when an action plans its query. */
     public static TableVersion latest() {
         return new TableVersion(List.of());
     }
 
-    /** The version of a Delta table with this number, or the metadata file of an Iceberg table with this number. */
+    /** Selects a Delta version, or an Iceberg metadata file, by its number. */
     public static TableVersion number(long version) {
         return of("version", version);
     }
 
-    /** The last version that was committed at or before this time. */
+    /** Selects the last version that was committed at or before the given time. */
     public static TableVersion asOf(Instant time) {
         return of("timestamp", time);
     }
 
-    /** The snapshot of an Iceberg table with this id. */
+    /** Selects an Iceberg snapshot by its ID. */
     public static TableVersion snapshot(long id) {
         return of("snapshot_from_id", id);
     }
 
-    /** The snapshot to which a branch or a tag of an Iceberg table points. */
+    /** Selects the snapshot to which an Iceberg branch or tag points. */
     public static TableVersion ref(String name) {
         return of("ref", name);
     }

@@ -1,2 +1,5 @@
-/** How files and databases are read, where guessing will not do. For programs; values, for any thread. */
+/**
+ * Provides options for reading tables from files and databases. Use them to override automatic detection. All option
+ * types are immutable and thread-safe.
+ */
 package io.akkord.table.format;

@@ -1,11 +1,13 @@
 package io.akkord.table.schema;
 
 /**
- * A column of a table; each may hold nulls.
+ * Describes a column of a table. Every column is nullable.
  *
- * @param type as DuckDB writes it, such as {@code BIGINT}, {@code DECIMAL(15,2)} or {@code VARCHAR[]}
+ * @param name the column name
+ * @param type the SQL type in DuckDB's notation, such as {@code BIGINT}, {@code DECIMAL(15,2)} or {@code VARCHAR[]}
  */
 public record Column(String name, String type) {
+    /** Returns the name and type, as in {@code price DOUBLE}. */
     @Override
     public String toString() {
         return name + " " + type;

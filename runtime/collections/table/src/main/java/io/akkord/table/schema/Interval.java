@@ -3,9 +3,14 @@ package io.akkord.table.schema;
 import java.time.Duration;
 import java.time.Period;
 
-/** A value of SQL's {@code INTERVAL}: months and days, whose length depends on the date, and time. */
+/**
+ * Represents a value of the SQL type {@code INTERVAL}.
+ *
+ * @param period the months and days, whose length depends on the date to which they are added
+ * @param time the part that has a fixed duration
+ */
 public record Interval(Period period, Duration time) {
-    /** As in ISO 8601, such as {@code P1M2DT3H}. */
+    /** Returns the interval in ISO 8601 format, such as {@code P1M2DT3H}. */
     @Override
     public String toString() {
         return period.isZero()

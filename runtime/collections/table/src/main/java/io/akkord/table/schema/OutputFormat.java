@@ -5,13 +5,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** How a table is written. */
+/** Lists the file formats in which a table can be written. */
 public enum OutputFormat {
+    /** Writes Apache Parquet, which preserves column types. */
     PARQUET(".parquet"),
-    /** In UTF-8, with a header. */
+    /** Writes comma-separated values in UTF-8, with a header row. */
     CSV(".csv"),
+    /** Writes tab-separated values in UTF-8, with a header row. */
     TSV(".tsv"),
-    /** An object on each line; a file whose name ends in {@code .json} is one array. NaN and infinities are strings. */
+    /**
+     * Writes one JSON object per line, or a single array if the file name ends in {@code .json}. NaN and infinities are
+     * written as strings.
+     */
     JSON(".jsonl", ".json", ".ndjson");
 
     private final List<String> endings;
@@ -20,12 +25,17 @@ public enum OutputFormat {
         this.endings = List.of(endings);
     }
 
-    /** With its dot. */
+    /** Returns the default file extension, including the dot. */
     public String ending() {
         return endings.get(0);
     }
 
-    /** By the ending of a name; after that of a text may stand one such as {@code .gz}. */
+    /**
+     * Returns the format for a file name's extension, ignoring case. Text formats may have an additional compression
+     * extension, such as {@code .gz}.
+     *
+     * @throws TableException if the extension is not recognized
+     */
     public static OutputFormat ofName(String file) {
         String name = file.toLowerCase(Locale.ROOT);
         String plain = Compression.ofName(name) == Compression.ZIP ? name : Compression.withoutEnding(name);

@@ -1,2 +1,5 @@
-/** What programs and all parts of tables say to each other: columns and errors. Values, for any thread. */
+/**
+ * Provides the types shared throughout the table API: columns, intervals, output formats and errors. The value types
+ * are immutable and thread-safe.
+ */
 package io.akkord.table.schema;
