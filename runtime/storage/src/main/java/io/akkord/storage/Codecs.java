@@ -47,7 +47,7 @@ final class Codecs {
             case ZSTD -> new ZstdOutputStream(out);
             case BZIP2 -> new BZip2CompressorOutputStream(out);
             case XZ -> new XZOutputStream(out, new LZMA2Options(3));
-            default -> throw new IllegalArgumentException(kind + " is only read; write GZIP, ZSTD, BZIP2 or XZ");
+            default -> throw new IllegalArgumentException(kind + " can only be read; write GZIP, ZSTD, BZIP2 or XZ");
         };
     }
 }

@@ -23,14 +23,14 @@ interface Committer {
 
     static IOException taken(Location target) {
         return new FileAlreadyExistsException(
-                target.toString(), null, "exists already; write to another folder, or ask for overwriting");
+                target.toString(), null, "exists already; write to another directory, or enable overwriting");
     }
 
     static IOException lost(Location target, Part part) {
         return new NoSuchFileException(
                 target.toString(),
                 null,
-                "the part " + part.name() + " is gone before its commit; all workers must see the same folder,"
+                "the part " + part.name() + " disappeared before its commit; all workers must see the same directory,"
                         + " and only one graph may write it at a time");
     }
 }

@@ -33,7 +33,7 @@ final class DecompressedStream extends BlockStream {
             throw e;
         } catch (IOException | RuntimeException e) {
             boolean isCut = e instanceof EOFException || "Truncated source".equals(e.getMessage());
-            String why = isCut ? "it is cut off" : e.getMessage();
+            String why = isCut ? "it is truncated" : e.getMessage();
             throw new IOException(name + " cannot be read as " + kind.name().toLowerCase(Locale.ROOT) + ": " + why, e);
         } catch (NoClassDefFoundError e) {
             throw kind.librariesMissing(e);

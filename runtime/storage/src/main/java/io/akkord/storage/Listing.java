@@ -68,7 +68,7 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
             before = after;
         }
         throw new FileSystemException(
-                pattern.toString(), null, "is written anew faster than it can be listed; wait for its writers");
+                pattern.toString(), null, "is being rewritten faster than it can be listed; wait for its writers");
     }
 
     /** Walks all that the braces of a pattern stand for, and returns the warnings. */

@@ -20,7 +20,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
     public void requireFree() throws IOException {
         if (store.stat(target).filter(found -> !found.isFolder()).isPresent()) {
             throw new FileAlreadyExistsException(
-                    target.toString(), null, "is a file; delete it, or write to another folder");
+                    target.toString(), null, "is a file; delete it, or write to another directory");
         }
         if (!output.overwrite() && !files().stream().allMatch(this::isTry)) {
             throw Committer.taken(target);
@@ -105,7 +105,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 throw new FileSystemException(
                         child.location().toString(),
                         null,
-                        "has a key that is no path, so it cannot be replaced; delete it, or write to another folder");
+                        "has a key that is not a valid path, so it cannot be replaced; delete it, or write to another directory");
             } else {
                 paths.add(target.relative(child.location()));
             }

@@ -19,7 +19,7 @@ public record StoredFile(String url, long size, String version) {
             throw new FileSystemException(
                     file.location().toString(),
                     null,
-                    "is a pipe, a device or a link to nothing; only files can be read");
+                    "is a pipe, a device or a broken link; only files can be read");
         }
         String path = file.location().path() + "/";
         if (path.contains("/./") || path.contains("/../")) {

@@ -52,7 +52,7 @@ class LocalStoreTest extends OutputContract {
     void aLinkToNothingIsAnErrorAndNotAFileLess() throws IOException {
         Files.createSymbolicLink(Path.of(root, "a.csv"), Path.of(root, "gone"));
 
-        assertThatThrownBy(() -> storage.list(root)).hasMessageContainingAll("a.csv", "a link to nothing");
+        assertThatThrownBy(() -> storage.list(root)).hasMessageContainingAll("a.csv", "a broken link");
     }
 
     @Test

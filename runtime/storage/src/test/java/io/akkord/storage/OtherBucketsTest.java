@@ -59,7 +59,7 @@ class OtherBucketsTest {
     private void isRefused(String url, String right) {
         assertThatThrownBy(() -> Storage.unguarded().stat(url))
                 .isInstanceOf(AccessDeniedException.class)
-                .hasMessageContainingAll("the bucket 'shop' at " + endpoint, "refuses " + right)
+                .hasMessageContainingAll("the bucket 'shop' at " + endpoint, "denies " + right)
                 .hasMessageNotContaining("hidden");
     }
 }

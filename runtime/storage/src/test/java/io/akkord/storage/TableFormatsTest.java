@@ -186,7 +186,7 @@ class TableFormatsTest {
     })
     void noOutputIsWrittenIntoATableOrOverOne(String folder, boolean overwrite) {
         assertThatThrownBy(() -> OutputFolder.open(at(folder), overwrite))
-                .hasMessageContainingAll("would damage the table", "another folder");
+                .hasMessageContainingAll("would damage the table", "another directory");
     }
 
     @Test

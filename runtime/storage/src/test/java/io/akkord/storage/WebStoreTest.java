@@ -187,8 +187,8 @@ class WebStoreTest {
 
     @Test
     void nothingIsWritten() {
-        assertThatThrownBy(() -> storage.write(server.url("/tag"), out -> {})).hasMessageContaining("only read");
-        assertThatThrownBy(() -> OutputFolder.open(server.url("/out"), true)).hasMessageContaining("only read");
+        assertThatThrownBy(() -> storage.write(server.url("/tag"), out -> {})).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> OutputFolder.open(server.url("/out"), true)).hasMessageContaining("read-only");
     }
 
     private byte[] all(StoredFile file) throws IOException {

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 record ConnectionUrl(String address, SharedSession.Key session, Optional<String> init, String timeZone) {
     static final Map<String, String> PROPERTIES = new TreeMap<>(Map.of(
-            "init", "A file of statements that each connection runs first, such as views of files",
-            "timeZone", "The time zone of queries; by default that of the JVM",
-            "certs", "A directory with ca.pem, node.pem and node-key.pem, for TLS",
-            "secretFile", "The cluster's secret, where it has no certificates",
-            "tokenFile", "Your token, where the cluster lists users"));
+            "init", "Names a SQL script that each new connection runs, for example to create views.",
+            "timeZone", "Sets the time zone of queries. The default is the time zone of the JVM.",
+            "certs", "Names the directory that contains ca.pem, node.pem and node-key.pem for TLS.",
+            "secretFile", "Names the file with the shared secret, for a cluster without certificates.",
+            "tokenFile", "Names the file with your access token, for a cluster that has user accounts."));
 
     private static final Map<String, String> SETTINGS = Map.of(
             "certs",
@@ -88,7 +88,7 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
             return SqlScript.statements(Files.readString(Path.of(init.get())).replaceFirst("^\\uFEFF", ""));
         } catch (IOException e) {
             throw new IOException(
-                    "the init script " + init.get() + " cannot be read; name a file with SQL in UTF-8", e);
+                    "the init script " + init.get() + " cannot be read; specify a SQL file in UTF-8", e);
         }
     }
 }

@@ -38,7 +38,7 @@ class JdbcStatement extends JdbcObject<Statement> {
 
     static long notNegative(long limit) throws SQLException {
         if (limit < 0) {
-            throw new SQLException("the limit is " + limit + "; give 0 for none, or more", "HY024");
+            throw new SQLException("the limit is " + limit + "; it must be positive, or 0 for no limit", "HY024");
         }
         return limit;
     }
@@ -94,7 +94,7 @@ class JdbcStatement extends JdbcObject<Statement> {
         }
         if (hasRows != (expected == ResultSet.class)) {
             throw new SQLException(
-                    "the statement has run, but gives " + (hasRows ? "rows" : "no rows") + "; use execute", "07005");
+                    "the statement has run, but returns " + (hasRows ? "rows" : "no rows") + "; use execute", "07005");
         }
         return hasRows ? getResultSet() : expected == long.class ? (Object) 0L : (Object) 0;
     }

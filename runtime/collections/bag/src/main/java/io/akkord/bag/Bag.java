@@ -78,7 +78,7 @@ public final class Bag<T> extends Actions<T> {
      */
     public Bag<T> sample(double fraction, long seed) {
         if (!(fraction >= 0 && fraction <= 1)) {
-            throw new IllegalArgumentException("the fraction is " + fraction + "; give one from 0 to 1");
+            throw new IllegalArgumentException("the fraction is " + fraction + "; it must be between 0 and 1");
         }
         return derive(input -> input.thenNumbered(first -> new Narrow.Sample<>(fraction, seed, first)));
     }

@@ -168,7 +168,7 @@ public final class Bags {
 
     static void requireAtLeast(long least, long value, String what) {
         if (value < least) {
-            throw new IllegalArgumentException("the " + what + " is " + value + "; give at least " + least);
+            throw new IllegalArgumentException("the " + what + " is " + value + "; it must be at least " + least);
         }
     }
 }

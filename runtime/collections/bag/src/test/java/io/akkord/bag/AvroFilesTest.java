@@ -63,9 +63,9 @@ class AvroFilesTest extends InlineBags {
             String file = file("cut" + missing, Arrays.copyOf(whole, whole.length - missing));
 
             assertThat(failureOf(bags.withPartitionBytes(300).avro(file, Sale.class)))
-                    .hasMessageContainingAll(file, "cut off");
+                    .hasMessageContainingAll(file, "truncated");
         }
-        assertThat(failureOf(bags.avro(file("text", "{}"), Sale.class))).hasMessageContaining("no Avro container");
+        assertThat(failureOf(bags.avro(file("text", "{}"), Sale.class))).hasMessageContaining("not an Avro container");
     }
 
     @Test

@@ -93,7 +93,7 @@ class JsonFilesTest extends InlineBags {
 
         assertThat(bags.json(file, Item.class).toList()).containsExactly(new Item(1), new Item(2));
         assertThat(bags.json(file, Map.class).map(map -> map.size()).toList()).containsExactly(2, 1);
-        assertThat(failureOf(bags.jsonLines(file, Item.class))).hasMessageContaining("read it by json()");
+        assertThat(failureOf(bags.jsonLines(file, Item.class))).hasMessageContaining("read it with json()");
         assertThat(failureOf(bags.json(file("cut", "[{\"id\": 1}\n"), Item.class)))
                 .hasMessageContaining("cut, line 2: Unexpected end");
         assertThat(failureOf(bags.json(file("deep", "[".repeat(10_000)), Object.class)))
@@ -114,8 +114,8 @@ class JsonFilesTest extends InlineBags {
             {"flag": 1}                      | field flag
             {"day": 1}                       | field day
             {"day": "1"}                     | field day
-            {"at": 1700000000000}            | is no Instant
-            {"date": "2026-01-01T10:00"}     | is no LocalDate
+            {"at": 1700000000000}            | is not a valid Instant
+            {"date": "2026-01-01T10:00"}     | is not a valid LocalDate
             {"items": [{"id": 1.5}]}         | field items[0].id
             {"items": [{"id": null}]}        | field items[0].id
             {"items": [{"id": 3000000000}]}  | field items[0].id
@@ -149,7 +149,7 @@ class JsonFilesTest extends InlineBags {
 
         assertThat(bags.jsonLines(file, Item.class).toList()).containsExactly(new Item(1), new Item(2));
         assertThat(failureOf(bags.jsonLines(file("b", "{\"ID\": 1.5}"), Item.class)))
-                .hasMessageContaining("1.5 is no int");
+                .hasMessageContaining("1.5 is not a valid int");
     }
 
     @Test

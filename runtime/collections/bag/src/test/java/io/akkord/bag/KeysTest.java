@@ -140,7 +140,7 @@ class KeysTest extends InlineBags {
     @Test
     void aKeyWithAnUnknownEqualsIsRefused() {
         assertThat(failureOf(bags.of(List.of("a")).groupBy(text -> List.of(new Name(text)))))
-                .hasMessageContaining("KeysTest$Name has an equals of its own");
+                .hasMessageContaining("KeysTest$Name overrides equals");
         assertThat(failureOf(bags.of(List.of(new StringBuilder())).distinct()))
                 .hasMessageContaining("StringBuilder cannot be a key");
     }

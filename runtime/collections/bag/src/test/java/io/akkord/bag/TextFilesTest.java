@@ -95,7 +95,7 @@ class TextFilesTest extends InlineBags {
         assertThatThrownBy(() -> read.map(n -> 6 / n).write(Output.text(out).overwriting()))
                 .hasCauseInstanceOf(ArithmeticException.class);
         assertThatThrownBy(() -> read.map(n -> "a\nb").write(Output.text(out).overwriting()))
-                .hasMessageContaining("has a line end");
+                .hasMessageContaining("contains a line break");
         assertThat(read.map(n -> n + 1).write(Output.text(out).overwriting()))
                 .extracting(StoredFile::name)
                 .containsExactly("part-00000.txt", "part-00001.txt", "part-00002.txt");

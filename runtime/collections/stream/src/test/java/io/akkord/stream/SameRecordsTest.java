@@ -108,10 +108,10 @@ class SameRecordsTest extends StreamFixture {
     /** Each is named by the words that all errors must have. */
     static Stream<Named<Saving>> causes() {
         return Stream.of(
-                Named.of("hardly western", text -> text.replace("Köln", "Łódź").getBytes("windows-1250")),
+                Named.of("probably not western", text -> text.replace("Köln", "Łódź").getBytes("windows-1250")),
                 Named.of("a tar archive", text -> compressed(Compression.GZIP, tarred(text))),
                 Named.of("an Excel workbook", text -> zipped("[Content_Types].xml", text)),
-                Named.of("cut off", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),
+                Named.of("truncated", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),
                 edited("an Arrow or Feather file", text -> "ARROW1\0\0" + text),
                 edited("an ORC file", text -> "ORC\n\6" + text),
                 edited("the day before the month", text -> text.replaceAll("2019-02-1(.)(?!T)", "02/0$1/2019")));

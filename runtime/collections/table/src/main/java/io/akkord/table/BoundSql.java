@@ -71,7 +71,7 @@ record BoundSql(String sql, List<Binding> bindings) {
         } else if (argument instanceof JavaFunction function) {
             return function.name();
         } else if (argument instanceof Table) {
-            throw new TableException("a table cannot stand in an expression; join it, or give it to Tables.sql");
+            throw new TableException("a table cannot be used in an expression; join it, or pass it to Tables.sql");
         }
         Parameter value = Parameter.of(argument);
         return new BoundSql(value.sql(), List.of(value));

@@ -266,7 +266,7 @@ public final class Expr {
         if (form != Form.CALL) {
             throw new TableException(
                     name
-                            + " is no call of one function; filter, over and pivot take one, such as sum(\"x\") or call(\"mode\", col(\"x\"))");
+                            + " is not a single function call; filter, over and pivot require one, such as sum(\"x\") or call(\"mode\", col(\"x\"))");
         }
         return sql;
     }

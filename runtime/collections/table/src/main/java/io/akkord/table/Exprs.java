@@ -40,7 +40,7 @@ public final class Exprs {
      *
      * @param arguments the values, expressions or Java functions for the placeholders, as in
      *     {@link Tables#sql(String, Object...)}; tables are not allowed
-     * @throws TableException if a placeholder has no argument, or an argument is unused
+     * @throws io.akkord.table.schema.TableException if a placeholder has no argument, or an argument is unused
      */
     public static Expr expr(String sql, @Nullable Object... arguments) {
         return new Expr(

@@ -29,7 +29,7 @@ final class QueryErrors {
                     "$1; workers load no extension, so use a Java function or a bag"),
             new Rewrite(
                     "^Catalog Error: Table with name (.*) does not exist!.*",
-                    "there is no table $1; the name of a file stands in single quotes"),
+                    "there is no table $1; to read a file, put its name in single quotes"),
             new Rewrite(", or SET \\w+=.*", "."),
             new Rewrite(
                     "^Permission Error: Cannot access \\w+ (\".*\") - file system operations are disabled.*",
@@ -39,10 +39,10 @@ final class QueryErrors {
                     "the query has ? or \\$1 for a value; write {0}, {1} and so on"),
             new Rewrite(
                     "^Catalog Error: Table Function with name getvariable .*",
-                    "a value cannot stand for a table; write the name of a file into the query, or give a Table"),
+                    "a value cannot be used as a table; write the file name in the query, or pass a Table"),
             new Rewrite(
                     "^.*TIMESTAMPTZ_NS.*",
-                    "$0\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use"
+                    "$0\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, for which DuckDB has limited support; use"
                             + " truncatedTo(ChronoUnit.MICROS)"));
 
     private QueryErrors() {}

@@ -27,7 +27,7 @@ final class RowFormatter {
         return String.join("\n", formatter.lines(columns, rows.subList(0, shown), zone))
                 + "\n("
                 + (shown < rows.size() ? "the first " + (shown == 1 ? "row" : count) + "; there are more" : count)
-                + (formatter.hasCutCells ? "; long values are cut" : "") + ")";
+                + (formatter.hasCutCells ? "; long values are truncated" : "") + ")";
     }
 
     private List<String> lines(List<Column> columns, List<Row> rows, ZoneId zone) {

@@ -66,7 +66,7 @@ public sealed class Table extends TableActions permits CachedTable {
     public Table named(String graph) {
         if (graph.length() > Runner.LONGEST_NAME) {
             throw new IllegalArgumentException(
-                    "the name is \"" + graph + "\"; give at most " + Runner.LONGEST_NAME + " characters");
+                    "the name is \"" + graph + "\"; it may have at most " + Runner.LONGEST_NAME + " characters");
         }
         return new Table(runner.named(Optional.of(GraphId.of(graph).value())), relation, heading);
     }
@@ -260,7 +260,7 @@ public sealed class Table extends TableActions permits CachedTable {
      */
     public Table sample(double fraction, long seed) {
         if (!(fraction >= 0 && fraction <= 1)) {
-            throw new IllegalArgumentException("the fraction is " + fraction + "; give 0 to 1");
+            throw new IllegalArgumentException("the fraction is " + fraction + "; it must be between 0 and 1");
         }
         String place = "(getvariable('partition')::BIGINT << 40) + row_number() OVER ()";
         String draw = "hash(xor(" + place + ", " + (StableHash.draw(seed, 0) >>> 1) + ")) >> 11";
@@ -297,7 +297,7 @@ public sealed class Table extends TableActions permits CachedTable {
 
     Table select(List<Expr> columns, String clauses, ColumnUse columnUse) {
         if (columns.isEmpty()) {
-            throw new TableException("no column would be left; a table has at least one");
+            throw new TableException("no column would be left; a table needs at least one");
         }
         return new Table(runner, query(BoundSql.list(columns, Expr::selected), clauses, columnUse));
     }

@@ -232,7 +232,7 @@ public abstract sealed class TableActions permits Table {
 
     static long rowCount(long rows) {
         if (rows < 0) {
-            throw new IllegalArgumentException("the number of rows is " + rows + "; give 0 or more");
+            throw new IllegalArgumentException("the number of rows is " + rows + "; it must not be negative");
         }
         return rows;
     }

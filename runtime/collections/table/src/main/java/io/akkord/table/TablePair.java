@@ -76,7 +76,7 @@ record TablePair(Table left, Table right) {
         if (!isUntyped && !family(one).equalsIgnoreCase(family(other))) {
             throw new TableException(String.format(
                     "%1$s is %2$s in the left table, but %3$s is %4$s in the right one; cast one of them,"
-                            + " as by with(%3$s, col(%3$s).cast(\"%2$s\"))",
+                            + " for example using with(%3$s, col(%3$s).cast(\"%2$s\"))",
                     Sql.name(inLeft), one, Sql.name(inRight), other));
         }
     }

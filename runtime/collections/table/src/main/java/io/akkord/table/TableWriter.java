@@ -122,7 +122,7 @@ public final class TableWriter {
                 .map(key -> names.get(Names.require(key, names, "the table")))
                 .toList();
         if (spelled.size() == names.size()) {
-            throw new TableException("no column is left for the files beside " + keys + "; partition by fewer");
+            throw new TableException("no column is left for the files after partitioning by " + keys + "; partition by fewer columns");
         }
         PartSink sink = new PartSink(
                 table.runner
@@ -160,7 +160,7 @@ public final class TableWriter {
             if (overwrites) {
                 storage.write(url, content);
             } else if (storage.find(url).isPresent() || !storage.createIfAbsent(url, content)) {
-                throw new TableException(Redaction.message(url) + " exists; take another name, or say overwrite()");
+                throw new TableException(Redaction.message(url) + " exists; choose another name, or call overwrite()");
             }
         } catch (IOException e) {
             throw new TableException(Redaction.message(url) + " cannot be written: " + e.getMessage(), e);
@@ -183,7 +183,7 @@ public final class TableWriter {
             throws IOException {
         if (!keys.isEmpty()) {
             throw new TableException(
-                    "one file cannot be partitioned by " + keys + "; write a folder, as by parquet(folder)");
+                    "one file cannot be partitioned by " + keys + "; write a directory, for example with parquet(folder)");
         }
         Query query = plan(format);
         List<Task<FilePiece>> pieces = query.adapts() ? List.of() : query.partitions(new FilePiece.Writer(format));

@@ -290,7 +290,7 @@ public final class Tables {
     public Table of(List<? extends Record> records) {
         if (records.isEmpty()) {
             throw new TableException(
-                    "an empty list does not tell its columns; give the class too: of(records, Sale.class)");
+                    "columns cannot be inferred from an empty list; pass the class too: of(records, Sale.class)");
         }
         return given(records, records.get(0).getClass());
     }
@@ -391,7 +391,7 @@ public final class Tables {
 
     private static long positive(long bytes) {
         if (bytes < 1) {
-            throw new IllegalArgumentException("the size is " + bytes + " bytes; give at least 1");
+            throw new IllegalArgumentException("the size is " + bytes + " bytes; it must be at least 1");
         }
         return bytes;
     }

@@ -117,6 +117,6 @@ class AvroTablesTest extends WithTables {
         Path cut = Files.write(folder.resolve("cut.avro"), Arrays.copyOf(whole, whole.length - 3));
 
         assertRefused(() -> tables.avro(recursive).rows(), "recursive type 'node'", "Bags.avro");
-        assertRefused(() -> tables.avro(cut.toString()).rows(), "cut.avro", "cut off");
+        assertRefused(() -> tables.avro(cut.toString()).rows(), "cut.avro", "truncated");
     }
 }

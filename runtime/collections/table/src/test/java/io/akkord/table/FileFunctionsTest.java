@@ -72,7 +72,7 @@ class FileFunctionsTest extends WithTables {
         assertRefused(() -> tables.sql("from read_csv(concat('a', {0}, '.csv'))", "x"), "placeholder");
         assertRefused(() -> tables.sql("from read_csv((select 'a.csv'))"), "subquery");
         assertRefused(() -> tables.sql("from read_csv('a' || null)"), "NULL");
-        assertRefused(() -> tables.sql("from range(2), read_csv('a' || range)"), "constants", "range");
+        assertRefused(() -> tables.sql("from range(2), read_csv('a' || range)"), "constant expressions", "range");
     }
 
     @Test

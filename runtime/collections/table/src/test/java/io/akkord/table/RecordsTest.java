@@ -175,13 +175,13 @@ class RecordsTest extends WithTables {
 
         assertThat(row.getDouble("price")).isEqualTo(19.99);
         assertThat(row.get("nothing", Long.class)).isNull();
-        assertRefused(() -> row.get("big", int.class), "\"big\"", "9007199254740993 is no int");
-        assertRefused(() -> row.getDouble("big"), "is no double");
-        assertRefused(() -> row.getLong("price"), "19.99 is no long");
-        assertRefused(() -> row.getLong("nothing"), "NULL is no long");
-        assertRefused(() -> row.get("third", float.class), "is no float");
-        assertRefused(() -> row.get("clock", Instant.class), "is no Instant");
-        assertRefused(() -> row.get("clock", LocalDate.class), "is no LocalDate");
+        assertRefused(() -> row.get("big", int.class), "\"big\"", "9007199254740993 is not a valid int");
+        assertRefused(() -> row.getDouble("big"), "is not a valid double");
+        assertRefused(() -> row.getLong("price"), "19.99 is not a valid long");
+        assertRefused(() -> row.getLong("nothing"), "NULL is not a valid long");
+        assertRefused(() -> row.get("third", float.class), "is not a valid float");
+        assertRefused(() -> row.get("clock", Instant.class), "is not a valid Instant");
+        assertRefused(() -> row.get("clock", LocalDate.class), "is not a valid LocalDate");
         assertRefused(() -> row.get("size", Size.class), "[SMALL, LARGE]");
     }
 
@@ -212,7 +212,7 @@ class RecordsTest extends WithTables {
         Bag<Price> fine = tables.sql("select 0.0123456789 amount").toBag(Price.class);
 
         assertThat(tables.of(orders.toBag(Order.class), Order.class).rows()).isEqualTo(orders.rows());
-        assertRefused(() -> tables.of(fine, Price.class).rows(), "Price.amount", "more places");
+        assertRefused(() -> tables.of(fine, Price.class).rows(), "Price.amount", "more decimal places");
     }
 
     @Test
@@ -223,6 +223,6 @@ class RecordsTest extends WithTables {
         assertRefused(() -> TableArrays.matrix(orders, DType.DOUBLE), "day VARCHAR");
         assertThatThrownBy(() -> TableArrays.matrix(orders.select("discount"), DType.DOUBLE)
                         .compute(session))
-                .hasMessageContaining("NULL is no double");
+                .hasMessageContaining("NULL is not a valid double");
     }
 }

@@ -53,7 +53,7 @@ class RefusalsTest extends WithTables {
         Path file = Files.writeString(folder.resolve("a.txt"), "text");
 
         assertRefused("from read_text(" + Sql.text(file) + ")", "a.txt", "name files after FROM");
-        assertRefused(() -> tables.sql("from {0}", file.toString()).rows(), "a value cannot stand for a table");
+        assertRefused(() -> tables.sql("from {0}", file.toString()).rows(), "a value cannot be used as a table");
     }
 
     @Test

@@ -60,7 +60,7 @@ class TableActionsTest extends WithTables {
                         "\u6771\u4eac     5",
                         "a\\nb  1000",
                         "(the first 2 rows; there are more)");
-        assertThat(table.toText(3)).endsWith("x...  NULL\n(3 rows; long values are cut)");
+        assertThat(table.toText(3)).endsWith("x...  NULL\n(3 rows; long values are truncated)");
     }
 
     @Test

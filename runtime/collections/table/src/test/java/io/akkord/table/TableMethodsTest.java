@@ -165,7 +165,7 @@ class TableMethodsTest extends WithTables {
                 "more than 1000");
         assertRefused(
                 () -> orders.groupBy("day").pivot("status", List.of("F"), expr("sum(price) / count(*)")),
-                "one function");
+                "single function call");
     }
 
     @Test

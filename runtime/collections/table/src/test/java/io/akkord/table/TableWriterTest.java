@@ -78,7 +78,7 @@ class TableWriterTest extends WithTables {
         late.write().file(at("a.parquet"));
         assertThat(tables.parquet(at("a.parquet")).rows()).isEqualTo(late.rows());
         assertRefused(() -> late.write().file(at("a.parquet")), "overwrite()");
-        assertRefused(() -> late.write().file(at("a.xlsx")), "tells no format");
+        assertRefused(() -> late.write().file(at("a.xlsx")), "does not indicate a format");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class AvroBlocks implements Closeable {
     String open(Storage storage) throws IOException {
         seek(storage, 0);
         if (file.size() < MAGIC.length || !Arrays.equals(bytes(MAGIC.length), MAGIC)) {
-            throw new IOException("it is no Avro container file"
+            throw new IOException("it is not an Avro container file"
                     + BinaryFormat.of(storage, file)
                             .map(format -> " but " + format.description())
                             .orElse(""));

@@ -99,7 +99,7 @@ public final class AvroReader implements Closeable {
             return new IOException(place + JsonText.describe(unfit));
         }
         return new IOException(
-                place + (cause instanceof EOFException ? "it is cut off or damaged" : cause.getMessage()), cause);
+                place + (cause instanceof EOFException ? "it is truncated or damaged" : cause.getMessage()), cause);
     }
 
     @Override

@@ -73,7 +73,7 @@ final class ExactParser extends JsonParserDelegate {
             return exactly.apply(new BigDecimal(getText()));
         } catch (ArithmeticException | NumberFormatException e) {
             throw JsonMappingException.from(
-                    this, getText() + " is no " + type + "; declare a double or a BigDecimal", e);
+                    this, getText() + " is not a valid " + type + "; declare a double or a BigDecimal", e);
         }
     }
 

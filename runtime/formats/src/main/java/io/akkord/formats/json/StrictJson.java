@@ -91,11 +91,11 @@ final class StrictJson {
                     return parse.apply(parser.getText());
                 } catch (DateTimeException e) {
                     String problem = e instanceof DateTimeParseException
-                            ? "is no " + type.getSimpleName() + " in ISO 8601 or another usual form"
+                            ? "is not a valid " + type.getSimpleName() + " in ISO 8601 or another common format"
                             : String.valueOf(e.getMessage());
                     throw JsonMappingException.from(
                             parser,
-                            "%s %s; read it as a string or number, and convert it by map"
+                            "%s %s; read it as a string or number, and convert it with map"
                                     .formatted(UnicodeText.truncate(parser.getText(), 60), problem),
                             e);
                 }

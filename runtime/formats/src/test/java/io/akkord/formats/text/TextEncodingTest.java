@@ -57,7 +57,7 @@ class TextEncodingTest {
     void eachWordOfAnotherCodePageIsAQuestion(String charset, String words) {
         for (String word : words.split(" ")) {
             assertThatThrownBy(() -> TextEncoding.of(word.getBytes(charset), Optional.empty()), word)
-                    .hasMessageContaining("hardly western");
+                    .hasMessageContaining("probably not western");
         }
     }
 

@@ -254,7 +254,7 @@ final class Bucket {
     private static String key(Location location) throws IOException {
         if (location.path().matches("(?sU).*\\s")) {
             throw new FileSystemException(
-                    "'" + location + "'", null, "a name in a bucket cannot end with a blank; rename it");
+                    "'" + location + "'", null, "a name in a bucket cannot end with a space; rename it");
         }
         if (location.hasEmptyName()) {
             throw new FileSystemException(

@@ -70,7 +70,7 @@ record Refusal(Service service, Location location, String right) {
             case PermissionDenied -> new AccessDeniedException(
                     location.toString(),
                     null,
-                    bucket + " refuses " + right + " to a request with " + service.identity() + ": " + why);
+                    bucket + " denies " + right + " to a request with " + service.identity() + ": " + why);
             default -> new FileSystemException(
                     location.toString(),
                     null,

@@ -89,7 +89,7 @@ record S3Reader(Service service, String endpoint, Duration timeout) {
     private static byte[] body(Exchange answer, int length) throws IOException {
         byte[] bytes = new byte[length];
         if (answer.readNBytes(bytes, 0, length) < length) {
-            throw new Unavailable(answer.server(), "its answer broke off");
+            throw new Unavailable(answer.server(), "its response was interrupted");
         }
         return bytes;
     }

@@ -25,7 +25,7 @@ public record Entry(Location location, boolean isFolder, long size, String versi
                     file.location.toString(),
                     null,
                     "was changed or deleted after it had been listed with " + file.size
-                            + " bytes; compute anew when nobody writes to it");
+                            + " bytes; run the computation again when the file is no longer being written");
         }
     }
 }

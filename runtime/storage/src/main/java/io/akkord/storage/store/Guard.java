@@ -27,9 +27,9 @@ public record Guard(List<String> allowed) {
         if (!allows(location)) {
             throw new Outside(
                     location,
-                    "is, or leads, outside of what this worker may read and write, "
+                    "is, or leads, outside the locations that this worker may read and write, "
                             + allowed.stream().map(Redaction::value).toList()
-                            + "; add its folder to akkord.files.allow on the workers");
+                            + "; add its directory to akkord.files.allow on the workers");
         }
         return location;
     }

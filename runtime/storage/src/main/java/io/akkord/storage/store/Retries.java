@@ -44,7 +44,7 @@ public record Retries(Duration patience) {
                     throw new FileSystemException(
                             about.toString(),
                             null,
-                            e.getMessage() + "; gave up after " + tries + " tries in " + patience.toSeconds()
+                            e.getMessage() + "; gave up after " + tries + " attempts in " + patience.toSeconds()
                                     + " s, which " + PATIENCE + " sets");
                 }
                 pause(about, tries);

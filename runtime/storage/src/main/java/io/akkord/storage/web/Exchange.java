@@ -161,7 +161,7 @@ public final class Exchange extends BlockStream {
             throw failure(e);
         }
         if (count < 0 && missing > 0) {
-            throw new Unavailable(server(), "its answer broke off");
+            throw new Unavailable(server(), "its response was interrupted");
         }
         missing -= Math.max(0, count);
         return count;

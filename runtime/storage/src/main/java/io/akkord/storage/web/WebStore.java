@@ -78,7 +78,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
                     file.location().toString(),
                     null,
                     "was changed after it had been downloaded for planning. If the server answers differently each"
-                            + " time, only the process that downloaded it can read it; copy it to a folder or a bucket first");
+                            + " time, only the process that downloaded it can read it; copy it to a directory or a bucket first");
         }
         return copy;
     }
@@ -117,7 +117,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
 
     @Override
     public List<Entry> children(Location folder) throws IOException {
-        throw new FileSystemException(folder.toString(), null, "folders on the web cannot be listed; name each file");
+        throw new FileSystemException(folder.toString(), null, "directories on the web cannot be listed; name each file");
     }
 
     @Override
@@ -137,7 +137,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
 
     public static IOException readOnly(Location location) {
         return new AccessDeniedException(
-                location.toString(), null, "files on the web are only read; write to a folder, a bucket or HDFS");
+                location.toString(), null, "files on the web are read-only; write to a directory, a bucket or HDFS");
     }
 
     private InputStream request(Entry file, long position, long end) throws IOException {
@@ -216,7 +216,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
             answer.close();
             if (status == 401 || status == 403) {
                 throw new AccessDeniedException(
-                        file.toString(), null, answer.server() + " refuses to let it be read: HTTP " + status);
+                        file.toString(), null, answer.server() + " denies read access: HTTP " + status);
             }
             next = Location.of(answer.redirect().orElseThrow(answer::refusal));
         }

@@ -71,7 +71,7 @@ class S3StoreTest extends ServerContract {
 
     @Test
     void aNameThatWouldLoseItsLastBlankIsRefused() {
-        assertThatThrownBy(() -> write("a ", "x")).hasMessageContaining("cannot end with a blank");
+        assertThatThrownBy(() -> write("a ", "x")).hasMessageContaining("cannot end with a space");
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Interpreter implements AutoCloseable {
         for (int each : placeholders) {
             if (each >= values.size()) {
                 throw new SettingsException(
-                        "{" + each + "} has no value; give a --value for each number from {0} on, in their order");
+                        "{" + each + "} has no value; pass one --value for each placeholder, in order, starting with {0}");
             }
         }
     }

@@ -17,33 +17,32 @@ public final class ResultOptions {
 
     private static final int SHOWN_ROWS = 100;
 
-    @Option(names = "--csv", description = "Print CSV, with a header.")
+    @Option(names = "--csv", description = "Print all rows as CSV, with a header row.")
     private boolean csv;
 
     @Option(
             names = "--rows",
             paramLabel = "N",
-            description = "Show so many rows of a table. Default: " + SHOWN_ROWS + "; CSV and JSON have all.")
+            description = "Show at most N rows in table output. The default is " + SHOWN_ROWS + ". CSV and JSON output always includes all rows.")
     private @Nullable Integer rows;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the rows to a file or URL, whole or not at all: .parquet, .csv, .tsv, .json or"
-                    + " .jsonl; texts also with .gz, .zst, .bz2 or .xz.")
+            description = "Write the result atomically to a file or URL. The extension selects the format: .parquet, .csv, .tsv, .json or .jsonl. Append .gz, .zst, .bz2 or .xz to compress a text format.")
     private @Nullable String out;
 
-    @Option(names = "--overwrite", description = "Replace a file that is there.")
+    @Option(names = "--overwrite", description = "Replace the output file if it already exists.")
     private boolean overwrite;
 
     public ResultWriter writer(Terminal terminal, boolean json) {
         if (csv && json) {
-            throw new SettingsException("there is --csv and --json; give one of them");
+            throw new SettingsException("--csv and --json cannot be combined; use one of them");
         } else if (rows != null && (csv || json)) {
             throw new SettingsException(
-                    "--rows is for tables, as CSV and JSON have all rows; leave it out, or say LIMIT in a query");
+                    "--rows applies only to table output, because CSV and JSON include all rows; omit it, or use LIMIT in the query");
         } else if (rows != null && rows < 0) {
-            throw new SettingsException("--rows is " + rows + "; give 0 or more");
+            throw new SettingsException("--rows is " + rows + "; it must not be negative");
         }
         if (out != null) {
             requireFormat(out, json);
@@ -62,7 +61,7 @@ public final class ResultOptions {
         }
         if ((csv && named != OutputFormat.CSV) || (json && named != OutputFormat.JSON)) {
             throw new SettingsException(
-                    "--out " + file + " is " + named + " by its ending; leave out " + (csv ? "--csv" : "--json"));
+                    "--out " + file + " is " + named + " according to its extension; omit " + (csv ? "--csv" : "--json"));
         }
     }
 
@@ -79,7 +78,7 @@ public final class ResultOptions {
         List<String> all = new ArrayList<>(statements);
         String last = all.remove(all.size() - 1);
         if (!SqlSession.isQuery(last)) {
-            throw new SettingsException("--out takes the rows of the last statement, which is no query: " + last);
+            throw new SettingsException("--out writes the rows of the last statement, which is not a query: " + last);
         }
         all.add("COPY (" + last + ") TO " + Sql.text(out));
         return all;
@@ -87,7 +86,7 @@ public final class ResultOptions {
 
     void requireNoFile() {
         if (out != null) {
-            throw new SettingsException("--out needs a query; at the prompt, say: copy (QUERY) to " + Sql.text(out));
+            throw new SettingsException("--out needs a query; at the prompt, use: copy (QUERY) to " + Sql.text(out));
         }
     }
 }

@@ -45,7 +45,7 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
 
     void write(TableWriter table, String file) throws IOException {
         if (!overwrites && Storage.unguarded().find(file).isPresent()) {
-            throw new TableException(file + " exists; take another name, or give --overwrite");
+            throw new TableException(file + " exists; choose another name, or pass --overwrite");
         }
         long written = (overwrites ? table.overwrite() : table).file(file);
         remark(String.format(Locale.ROOT, "wrote %,d %s to %s", written, written == 1 ? "row" : "rows", file));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
             "Run SQL on files: akkord sql \"select city, sum(price) from 'sales/*.csv' group by city\"",
-            "Without SQL or --file, statements come from standard input; on a terminal, from a prompt."
+            "Without SQL or --file, the command reads statements from standard input, or opens an interactive prompt on a terminal."
         })
 final class SqlCommand implements Callable<Integer> {
 
@@ -37,19 +37,19 @@ final class SqlCommand implements Callable<Integer> {
     @Mixin
     private final ResultOptions results = new ResultOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "SQL", description = "A query, or statements with semicolons between.")
+    @Parameters(arity = "0..1", paramLabel = "SQL", description = "Run this query, or several statements separated by semicolons.")
     private @Nullable String sql;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Run the statements of a file.")
+            description = "Run the SQL statements in this file.")
     private @Nullable Path file;
 
     @Option(
             names = "--value",
             paramLabel = "TEXT",
-            description = "Stands where the SQL has {0}, and never becomes SQL; given again, {1}, and so on.")
+            description = "Bind a value to the placeholder {0}. Repeat the option for {1}, {2} and so on. Values are never interpreted as SQL.")
     private List<String> values = new ArrayList<>();
 
     SqlCommand(CommandContext context) {
@@ -78,7 +78,7 @@ final class SqlCommand implements Callable<Integer> {
     private List<String> statements(String script) {
         List<String> statements = SqlScript.statements(script);
         if (statements.isEmpty()) {
-            throw new SettingsException("there is no statement; give one, as in: akkord sql \"from 'sales.csv'\"");
+            throw new SettingsException("there is no statement; pass one, as in: akkord sql \"from 'sales.csv'\"");
         }
         List<Integer> used = SqlScript.placeholders(script);
         Interpreter.requireValues(used, values);
@@ -93,13 +93,13 @@ final class SqlCommand implements Callable<Integer> {
 
     private String script() throws IOException {
         if (sql != null && file != null) {
-            throw new SettingsException("there is SQL and --file " + file + "; give one of them");
+            throw new SettingsException("a SQL argument cannot be combined with --file " + file + "; use one of them");
         } else if (sql != null) {
             return sql;
         } else if (file == null || file.toString().equals("-")) {
             return decoded(System.in.readAllBytes(), "standard input");
         } else if (Files.isDirectory(file) || !Files.isReadable(file)) {
-            throw new SettingsException("--file " + file + " cannot be read; name a file with SQL");
+            throw new SettingsException("--file " + file + " cannot be read; specify a readable SQL file");
         }
         return decoded(Files.readAllBytes(file), file.toString());
     }

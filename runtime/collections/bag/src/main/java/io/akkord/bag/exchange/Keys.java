@@ -199,7 +199,7 @@ public final class Keys {
         }
         throw new IllegalArgumentException("a " + type.getName()
                 + " cannot be a key or a part of one, as workers cannot tell which ones are equal;"
-                + " use a string, number, enum or time, or a record or list of such");
+                + " use a string, number, enum or time, or a record or list of these types");
     }
 
     private static List<?> sides(Map.Entry<?, ?> entry) {

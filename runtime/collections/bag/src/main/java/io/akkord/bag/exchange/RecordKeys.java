@@ -22,7 +22,7 @@ final class RecordKeys {
             }
             return key -> read(fields, key);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError(type + " lacks what every record has", e);
+            throw new LinkageError(type + " lacks the standard members of a record", e);
         }
     }
 
@@ -31,7 +31,7 @@ final class RecordKeys {
         if (!Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers())) {
             throw new IllegalArgumentException(
                     "the record " + type.getName()
-                            + " has an equals of its own, and cannot be a key or a part of one; use what it compares as the key");
+                            + " overrides equals, and cannot be a key or a part of one; use the fields that it compares as the key");
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
  */
 public record FileSplit(StoredFile file, long from, long to) {
     static final String ENCODING_ADVICE =
-            "; save the file as UTF-8, or read it by lines() with its charset, such as windows-1250";
+            "; save the file as UTF-8, or read it with lines() and its charset, such as windows-1250";
 
     /** Opening a file has its cost too. */
     private static final int MOST_FILES = 256;

@@ -14,7 +14,7 @@ import java.util.Iterator;
 
 /** Each line that is not blank is one JSON value. */
 public record JsonLines<T>(RecordType<T> type) implements Format<T> {
-    private static final String ADVICE = "; if the file does not have one record in each line, read it by json()";
+    private static final String ADVICE = "; if the file does not have one record in each line, read it with json()";
 
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {

@@ -43,7 +43,7 @@ public record LineWriter<T>(Syntax syntax, Compression compression, int firstPar
             } catch (CharacterCodingException e) {
                 throw new IOException(
                         "a record of " + name
-                                + " has half of a surrogate pair, which UTF-8 cannot hold; cut strings at code points",
+                                + " has half of a surrogate pair, which UTF-8 cannot hold; split strings only between code points",
                         e);
             }
         }));
@@ -64,7 +64,7 @@ public record LineWriter<T>(Syntax syntax, Compression compression, int firstPar
         String text = record.toString();
         if (text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0) {
             throw new IllegalArgumentException(
-                    "the record that begins with \"%s\" has a line end, and would be read as several; replace that, or write JSON Lines"
+                    "the record that begins with \"%s\" contains a line break, and would be read as several records; replace the line break, or write JSON Lines"
                             .formatted(UnicodeText.truncate(
                                     text.lines().findFirst().orElse(""), 60)));
         }

@@ -60,7 +60,7 @@ final class RunReader extends Feed<RunEntry> {
 
     private ByteBuffer filled() throws IOException {
         if (!fill()) {
-            throw new EOFException("a run of an exchange ends within a record");
+            throw new EOFException("the shuffle data ends within a record");
         }
         return buffer;
     }
@@ -85,7 +85,7 @@ final class RunReader extends Feed<RunEntry> {
 
     private void read(InputStream from, int count) throws IOException {
         if (from.readNBytes(buffer.array(), 0, count) < count) {
-            throw new EOFException("a run of an exchange is shorter than its size");
+            throw new EOFException("the shuffle data is shorter than its recorded size");
         }
         unread -= count;
         buffer.position(0).limit(count);

@@ -22,7 +22,7 @@ final class Engines implements AutoCloseable {
     /** Started if there is none that can be used. */
     synchronized Engine get(String setup) throws SQLException {
         if (isClosed) {
-            throw new SQLException("the worker has ended");
+            throw new SQLException("the worker has stopped");
         }
         Engine engine = bySetup.get(setup);
         if (engine != null && engine.isUsable()) {

@@ -148,7 +148,7 @@ public final class Workspace implements AutoCloseable {
         try (Statement statement = run(sql, parameters);
                 ResultSet rows = statement.getResultSet()) {
             if (rows == null) {
-                throw new SQLException("the statement is no query");
+                throw new SQLException("the statement is not a query");
             }
             List<T> all = new ArrayList<>();
             while (rows.next()) {

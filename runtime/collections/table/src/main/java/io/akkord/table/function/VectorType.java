@@ -44,8 +44,8 @@ enum VectorType {
         return Stream.of(values())
                 .filter(each -> each.java.isAssignableFrom(type))
                 .findFirst()
-                .orElseThrow(() -> new TableException("a function cannot take a " + type.getSimpleName()
-                        + "; take one of " + Sql.list(List.of(values()), each -> each.java.getSimpleName())
+                .orElseThrow(() -> new TableException("a function cannot accept a " + type.getSimpleName()
+                        + "; use one of " + Sql.list(List.of(values()), each -> each.java.getSimpleName())
                         + ", or work on records with toBag"));
     }
 
@@ -86,7 +86,7 @@ enum VectorType {
 
     private static Object dateTime(String text) {
         if (text.contains("+")) {
-            throw new TableException(text + " has a zone, and so is no LocalDateTime; take an Instant");
+            throw new TableException(text + " has a time zone, so it is not a LocalDateTime; use an Instant");
         }
         return FromEngine.parse(text, SqlType.scalar("TIMESTAMP"));
     }

@@ -43,7 +43,7 @@ public enum OutputFormat {
                 .filter(format -> format.endings.stream().anyMatch((format == PARQUET ? name : plain)::endsWith))
                 .findFirst()
                 .orElseThrow(() -> new TableException("the name " + file
-                        + " tells no format; let it end in .parquet, or in .csv, .tsv, .json or .jsonl,"
-                        + " after which may stand .gz, .zst, .bz2 or .xz"));
+                        + " does not indicate a format; it must end in .parquet, or in .csv, .tsv, .json or .jsonl,"
+                        + " optionally followed by .gz, .zst, .bz2 or .xz"));
     }
 }

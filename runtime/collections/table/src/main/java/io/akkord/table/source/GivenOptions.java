@@ -88,7 +88,7 @@ public final class GivenOptions {
     }
 
     public Optional<String> text(String name) {
-        return text(name, ".+", "one text");
+        return text(name, ".+", "a single string");
     }
 
     public Optional<Boolean> flag(String name) {

@@ -25,7 +25,7 @@ public record GivenRows(String lines) implements Partition {
         StringBuilder lines = new StringBuilder();
         for (Object record : records) {
             if (record == null) {
-                throw new TableException("a record is null, and so no row; filter it out");
+                throw new TableException("a record is null and cannot become a row; filter it out");
             }
             if (lines.length() >= partitionBytes) {
                 partitions.add(new GivenRows(lines.toString()));

@@ -62,7 +62,7 @@ public final class JavaTypes {
     public static List<RecordComponent> components(Class<?> type) {
         if (!type.isRecord() || COMPONENTS.get(type).isEmpty()) {
             throw new TableException(type.getTypeName()
-                    + " is no record with components; rows are made of records, a column for each component");
+                    + " is not a record with components; rows are created from records, with a column for each component");
         }
         return COMPONENTS.get(type);
     }
@@ -71,7 +71,7 @@ public final class JavaTypes {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
-            throw new TableException(nameOf(component) + " cannot be read of " + record + ": " + e, e);
+            throw new TableException(nameOf(component) + " cannot be read from " + record + ": " + e, e);
         }
     }
 

@@ -60,7 +60,7 @@ final class RecordMaker {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new TableException(
                     String.format(
-                            "%s refuses the values %s: %s",
+                            "%s rejects the values %s: %s",
                             constructor.getDeclaringClass().getSimpleName(),
                             UnicodeText.truncate(Arrays.toString(arguments), 200),
                             cause),

@@ -28,7 +28,7 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
             Object made = maker.apply(FromEngine.row(row, types));
             if (made == null) {
                 throw new TableException(
-                        "column " + Sql.name(columns.get(0).name()) + " has a NULL; filter it out, or take a record");
+                        "column " + Sql.name(columns.get(0).name()) + " has a NULL; filter it out, or use a record");
             }
             workspace.produced(1);
             return (T) made;

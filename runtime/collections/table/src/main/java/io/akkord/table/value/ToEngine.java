@@ -71,7 +71,7 @@ public final class ToEngine {
 
     private static void entry(Map.Entry<?, ?> entry, SqlType type, StringBuilder out) {
         if (entry.getKey() == null || type.child(0).kind() != SqlType.Kind.SCALAR) {
-            throw new TableException("a map has the key " + entry.getKey() + "; keys are neither null nor nested");
+            throw new TableException("a map has the key " + entry.getKey() + "; keys must not be null or nested");
         }
         json(entry.getKey(), type.child(0), out);
         json(entry.getValue(), type.child(1), out.append(':'));
@@ -158,8 +158,8 @@ public final class ToEngine {
         String text = type.text();
         int scale = Integer.parseInt(text, text.indexOf(',') + 1, text.length() - 1, 10);
         if (value.scale() > scale && value.stripTrailingZeros().scale() > scale) {
-            throw new TableException(value + " has more places than " + type
-                    + " holds; round it with setScale, or give a String and cast that");
+            throw new TableException(value + " has more decimal places than " + type
+                    + " holds; round it with setScale, or pass a String and cast it");
         }
         return value;
     }

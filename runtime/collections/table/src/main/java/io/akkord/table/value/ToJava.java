@@ -47,8 +47,8 @@ public final class ToJava {
             return new RecordMaker(type, names, this)::make;
         }
         if (names.size() != 1) {
-            throw new TableException(type.getSimpleName() + " is no record, and the table has " + names.size()
-                    + " columns; give a record, or select one column");
+            throw new TableException(type.getSimpleName() + " is not a record, and the table has " + names.size()
+                    + " columns; use a record, or select one column");
         }
         return row -> convert(row.get(0), type, names.get(0));
     }
@@ -60,7 +60,7 @@ public final class ToJava {
             return Optional.ofNullable(convert(value, JavaTypes.argument(declared, 0)));
         } else if (value == null && type.isPrimitive()) {
             throw new TableException(
-                    "NULL is no " + type + "; replace it by coalesce, filter it out, or take a type that can be null");
+                    "NULL is not a valid " + type + "; replace it with coalesce, filter it out, or use a type that can be null");
         } else if (value == null
                 || type == Object.class
                 || (value.getClass() == JavaTypes.boxed(type) && declared instanceof Class)) {
@@ -71,7 +71,7 @@ public final class ToJava {
                 : value instanceof Map<?, ?> map ? entries(map, declared) : scalar(value, JavaTypes.boxed(type));
         if (!JavaTypes.boxed(type).isInstance(converted)) {
             throw new TableException(String.format(
-                    "the %s %s is no %s%s; take another type, or cast or round in the query",
+                    "the %s %s is not a valid %s%s; use another type, or cast or round in the query",
                     value.getClass().getSimpleName(),
                     UnicodeText.truncate(value.toString(), 80),
                     type.getSimpleName(),

@@ -83,7 +83,7 @@ public final class TypeInference {
     private static SqlType of(Type declared, Stream<?> given, String place, int depth) {
         if (depth > DEEPEST) {
             throw new TableException(
-                    place + " contains itself, or is nested more than " + DEEPEST + " deep; no column holds that");
+                    place + " contains itself, or is nested more than " + DEEPEST + " deep; no column can hold such a value");
         }
         List<?> values = given.filter(Objects::nonNull).toList();
         Class<?> type = JavaTypes.raw(declared) == Object.class
@@ -114,7 +114,7 @@ public final class TypeInference {
                             of(JavaTypes.argument(declared, 1), mapped, place, depth + 1)));
         }
         throw new TableException(
-                place + " has the type " + type.getTypeName() + ", which no column holds; take numbers, strings, enums,"
+                place + " has the type " + type.getTypeName() + ", which no column can hold; use numbers, strings, enums,"
                         + " UUID, byte[], java.time, or records, lists, maps and Optionals of those");
     }
 
@@ -147,7 +147,7 @@ public final class TypeInference {
                 values.stream().<Class<?>>map(TypeInference::typeOf).distinct().toList();
         if (types.size() > 1) {
             throw new TableException(
-                    place + " mixes " + Sql.list(types, Class::getSimpleName) + "; give values of one type");
+                    place + " mixes " + Sql.list(types, Class::getSimpleName) + "; use values of one type");
         }
         return types.isEmpty() ? Object.class : types.get(0);
     }

@@ -28,7 +28,7 @@ public record BlockSink(DType type, List<Integer> rows) implements Sink<Block> {
             long rows = Long.parseLong(workspace.text("SELECT count(*) FROM (" + select + ")"));
             if (rows * columns.size() > MOST_ELEMENTS) {
                 throw new TableException("a partition has " + rows
-                        + " rows, too many for a chunk; give less to Tables.withPartitionBytes");
+                        + " rows, too many for a chunk; pass a smaller size to Tables.withPartitionBytes");
             }
             return (int) rows;
         }

@@ -93,7 +93,7 @@ class WorkspaceTest {
     @Test
     void theEndOfTheWorkerStopsAStatementThatRuns() throws Exception {
         assertStoppedBy(thread -> worker.close());
-        assertThatThrownBy(Workspace::open).hasMessageContaining("has ended");
+        assertThatThrownBy(Workspace::open).hasMessageContaining("has stopped");
     }
 
     @Test

@@ -33,8 +33,8 @@ class CsvFilesTest extends WithFiles {
         assertRead(csv(CSV.unionByName(true)), "k VARCHAR, n BIGINT, m BIGINT", "x|1|null", "y|null|2");
 
         write("b.csv", "k;n\ny;2\n");
-        assertRefused(csv(CSV), "a.csv has ','", "b.csv has not");
-        assertRefused(csv(CSV.unionByName(true)), "a.csv has ','", "b.csv has not");
+        assertRefused(csv(CSV), "a.csv has ','", "b.csv does not");
+        assertRefused(csv(CSV.unionByName(true)), "a.csv has ','", "b.csv does not");
     }
 
     @Test

@@ -174,7 +174,7 @@ class CsvGuessesTest extends WithFiles {
         for (String text : List.of("a\tb\nx\t1\t2\ny\t3\t4\n", quoted, quoted.replace(' ', ','))) {
             assertRead(csv(text), "column0 VARCHAR, a BIGINT, b BIGINT", "x|1|2", "y|3|4");
         }
-        assertRefused(csv("name,price\ntea,1,5\njam,2,5\n"), "beyond the columns");
+        assertRefused(csv("name,price\ntea,1,5\njam,2,5\n"), "extra cell after the columns");
     }
 
     @Test

@@ -44,11 +44,11 @@ class JsonSourceTest extends WithFiles {
     void whatTheSampleHasNotShownIsNamedRatherThanDroppedOrRounded() throws Exception {
         Map<String, String> problems = Map.of(
                 "{\"m\": 1}", "column 'm': no sampled row has this field",
-                "{\"n\": 1.5}", "column 'n': '1.5' is no BIGINT",
+                "{\"n\": 1.5}", "column 'n': '1.5' is not a valid BIGINT",
                 "{\"n\": \"1\"}", "column 'n': the string '1'",
-                "{\"n\": [1]}", "column 'n': '[' begins no 'BIGINT'",
+                "{\"n\": [1]}", "column 'n': '[' is not the start of a valid 'BIGINT'",
                 "{\"o\": {\"y\": 1}}", "column 'o': no sampled row has its field 'y'",
-                "{\"o\": {\"x\": 1.5}}", "column 'o': '1.5' is no BIGINT");
+                "{\"o\": {\"x\": 1.5}}", "column 'o': '1.5' is not a valid BIGINT");
         for (Map.Entry<String, String> problem : problems.entrySet()) {
             String text = "{\"n\": 1, \"o\": {\"x\": 1}}\n".repeat(9) + problem.getKey();
 
@@ -59,9 +59,9 @@ class JsonSourceTest extends WithFiles {
     @Test
     void whatIsNoJsonOrHasNoOneMeaningIsNamed() throws Exception {
         assertRefused(json("{\"a\": 1}\n{\"a\": "), "a.json, row 2", "end-of-input");
-        assertRefused(json("[{\"a\": 1}]\n[{\"a\": 2}]"), "a.json, row 2", "more follows");
-        assertRefused(json("{\"a\": null, \"a\": 2}"), "a.json, row 1", "'a' is there twice");
-        assertRefused(json("{\"a\": [{\"b\": 1}, {\"b\": 1, \"b\": 2}]}"), "column 'a'", "'b' is there twice");
+        assertRefused(json("[{\"a\": 1}]\n[{\"a\": 2}]"), "a.json, row 2", "more data follows");
+        assertRefused(json("{\"a\": null, \"a\": 2}"), "a.json, row 1", "'a' occurs twice");
+        assertRefused(json("{\"a\": [{\"b\": 1}, {\"b\": 1, \"b\": 2}]}"), "column 'a'", "'b' occurs twice");
         assertRefused(json("{\"a\": \"x\\ud800\"}"), "a.json, row 1, column 'a'", "surrogate");
         assertRefused(json("[]"), "is empty");
     }

@@ -105,7 +105,7 @@ class ParquetSourceTest {
 
         assertThat(rows(source)).containsExactly("1");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 100));
-        assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "cut off");
+        assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "truncated");
     }
 
     @Test

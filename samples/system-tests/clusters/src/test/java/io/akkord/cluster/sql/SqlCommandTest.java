@@ -165,15 +165,15 @@ class SqlCommandTest {
     @Test
     void wrongUsageIsRefusedBeforeAnythingRuns() {
         Stream.of(
-                        List.of("give one of them", "select 1", "--csv", "--json"),
-                        List.of("give one of them", "select 1", "--file=a.sql"),
+                        List.of("use one of them", "select 1", "--csv", "--json"),
+                        List.of("use one of them", "select 1", "--file=a.sql"),
                         List.of("a.sql cannot be read", "--file=a.sql"),
                         List.of("no statement", "/* select 1 */;"),
-                        List.of("say LIMIT", "select 1", "--csv", "--rows=3"),
-                        List.of("0 or more", "select 1", "--rows=-1"),
-                        List.of("tells no format", "select 1", "--out=a.xlsx"),
-                        List.of("leave out --csv", "select 1", "--out=a.parquet", "--csv"),
-                        List.of("no query", "select 1; drop view v", "--out=a.csv"),
+                        List.of("use LIMIT", "select 1", "--csv", "--rows=3"),
+                        List.of("must not be negative", "select 1", "--rows=-1"),
+                        List.of("does not indicate a format", "select 1", "--out=a.xlsx"),
+                        List.of("omit --csv", "select 1", "--out=a.parquet", "--csv"),
+                        List.of("not a query", "select 1; drop view v", "--out=a.csv"),
                         List.of("{1} has no value", "select {0}; select {1}", "--value=a"),
                         List.of("without quotes", "select '{0}'", "--value=a"))
                 .forEach(wrong -> assertThatThrownBy(

@@ -109,7 +109,7 @@ final class DeltaLog {
         List<StoredFile> commits =
                 files().values().stream().filter(DeltaLog::isCommit).toList();
         if (commits.isEmpty()) {
-            throw new TableException(location + " is not a Delta table: it has no folder _delta_log with commits");
+            throw new TableException(location + " is not a Delta table: it has no _delta_log directory with commits");
         }
         return commits;
     }

@@ -31,7 +31,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
         if (location.matches("(?s).*\\.metadata\\.json(\\.gz)?")) {
             if (version.isPresent()) {
                 throw new TableException(
-                        location + " is one version already; name the table's folder, or choose a snapshot");
+                        location + " already identifies one version; specify the table's directory, or choose a snapshot");
             }
             return new MetadataFile(location, read(location, storage), List.of());
         }
@@ -47,7 +47,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
                     location
                             + version.map(wanted -> " has no Iceberg metadata file of version " + wanted)
                                     .orElse(
-                                            " is not an Iceberg table: it has no folder metadata with a numbered metadata.json file"));
+                                            " is not an Iceberg table: it has no metadata directory with a numbered metadata.json file"));
         }
         StoredFile last = files.get(0);
         TableMetadata metadata = read(last.url(), storage);
@@ -80,7 +80,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
                     || (isAtEnd && read(other.url(), storage).lastUpdatedMillis() > metadata.lastUpdatedMillis())) {
                 throw new TableException(
                         "Only the catalog knows whether " + last.url() + " or " + other.name()
-                                + " is current, as after a failed commit or when a table was created again; name the metadata file instead of the folder");
+                                + " is current, as after a failed commit or when a table was created again; specify the metadata file instead of the directory");
             }
         }
     }

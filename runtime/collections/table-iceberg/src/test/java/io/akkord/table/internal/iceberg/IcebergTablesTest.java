@@ -185,7 +185,7 @@ class IcebergTablesTest {
                 .contains("highest number");
         String former = writer.operations().current().metadataFileLocation();
 
-        assertThatThrownBy(create(2)::count).hasMessageContaining("name the metadata file");
+        assertThatThrownBy(create(2)::count).hasMessageContaining("specify the metadata file");
         assertThat(tables.iceberg(former).count()).isEqualTo(1);
     }
 

@@ -42,7 +42,7 @@ final class Archive implements Closeable {
         try {
             zip = new ZipFile(local(workspace, file).toFile(), ISO_8859_1);
         } catch (ZipException e) {
-            throw new BadWorkbook("it is cut off, or it is not an .xlsx workbook (" + e.getMessage()
+            throw new BadWorkbook("it is truncated, or it is not an .xlsx workbook (" + e.getMessage()
                     + "); save it again as .xlsx, or read text with read_csv");
         }
         long limit = maxBytes.orElse(Math.min(MAX_BYTES, Math.max(ALWAYS_ALLOWED_BYTES, MAX_RATIO * file.size())));

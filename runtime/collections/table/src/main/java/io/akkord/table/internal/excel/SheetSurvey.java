@@ -202,7 +202,7 @@ final class SheetSurvey {
                 && settings.range().lastRow() == CellRange.OPEN) {
             throw question(
                     below,
-                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends the table at its first empty row, stop_at_empty = false reads on");
+                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends the table at its first empty row, stop_at_empty = false continues reading");
         }
         if (!hasGap) {
             guesses.add("empty rows are left out (" + place + ", row "

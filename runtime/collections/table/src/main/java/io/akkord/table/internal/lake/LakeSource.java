@@ -62,7 +62,7 @@ public record LakeSource(String format, String location, List<Option> options)
     private static Choice ofIceberg(GivenOptions given) {
         // The name of the metadata file tells its codec.
         given.text("metadata_compression_codec");
-        given.refuse("version_name_format", "name the metadata file itself instead of the folder");
+        given.refuse("version_name_format", "specify the metadata file itself instead of the directory");
         return new Choice(
                 given.text("version").filter(version -> !version.equals("?")),
                 time(given, "timestamp").or(() -> time(given, "snapshot_from_timestamp")),

@@ -56,7 +56,7 @@ final class Blocks {
 
     private static void require(boolean isIntact) throws IOException {
         if (!isIntact) {
-            throw new IOException("a block of exchanged rows is damaged");
+            throw new IOException("a block of shuffled rows is damaged");
         }
     }
 }

@@ -73,7 +73,7 @@ final class FileWindow {
         int room = buffer.length - Long.BYTES - limit;
         int count = file.read(ByteBuffer.wrap(buffer, limit, (int) Math.min(room, end - next)), next);
         if (count <= 0) {
-            throw new EOFException("a temporary file of an exchange ends too early");
+            throw new EOFException("a temporary shuffle file is truncated");
         }
         limit += count;
         next += count;

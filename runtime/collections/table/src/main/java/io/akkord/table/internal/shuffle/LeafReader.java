@@ -114,7 +114,7 @@ final class LeafReader {
 
     private void require(boolean holds, String otherwise) throws IOException {
         if (!holds) {
-            throw new IOException("the column " + leaf.name() + " that DuckDB wrote for an exchange " + otherwise
+            throw new IOException("the column " + leaf.name() + " that DuckDB wrote for a shuffle " + otherwise
                     + "; check that the worker has the version of DuckDB that Akkord depends on");
         }
     }

@@ -22,17 +22,17 @@ public final class SqlSession implements AutoCloseable {
 
     public static final String STATEMENTS =
             """
-            select ... from 'sales/*.csv';       a query on CSV, JSON or Parquet files, folders or patterns
-            describe QUERY;  describe 'FILE';    its columns and their types
-            summarize QUERY;  summarize 'FILE';  counts, least and greatest values, means
-            explain QUERY;                       its stages, without running it
-            explain analyze QUERY;               runs it, and shows the rows, bytes and time of each stage
-            create view NAME as QUERY;           a name for it, until the end; also drop view NAME; and show tables;
-            create table NAME as QUERY;          computes its rows, and keeps them until the end or drop table NAME;
-            create macro NAME(a, b) as a + b;    a function; also ... as table QUERY; and drop macro NAME;
-            set timezone = 'Europe/Berlin';      the time zone of later statements, instead of UTC
-            copy (QUERY) to 'FILE';              writes one file, in the format of its ending
-            copy ... (escape_formulas);          the same, for CSV that people will open in a spreadsheet""";
+            select ... from 'sales/*.csv';       Queries CSV, JSON or Parquet files, directories or patterns.
+            describe QUERY;  describe 'FILE';    Lists the columns and their types.
+            summarize QUERY;  summarize 'FILE';  Shows the count, minimum, maximum and mean of each column.
+            explain QUERY;                       Shows the stages of the query without running it.
+            explain analyze QUERY;               Runs the query and shows each stage's rows, bytes and time.
+            create view NAME as QUERY;           Names a query. See also drop view NAME; and show tables;
+            create table NAME as QUERY;          Stores the rows until you exit or run drop table NAME;
+            create macro NAME(a, b) as a + b;    Defines a function. See also as table QUERY; and drop macro NAME;
+            set timezone = 'Europe/Berlin';      Sets the time zone of later statements. The default is UTC.
+            copy (QUERY) to 'FILE';              Writes one file, in the format that its extension indicates.
+            copy ... (escape_formulas);          Writes a CSV file that is safe to open in a spreadsheet.""";
 
     private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
@@ -149,7 +149,7 @@ public final class SqlSession implements AutoCloseable {
                     escapes ? table.escapeFormulas() : table, SqlTokens.unquoted(parts.group(2)));
         }
         throw new TableException("this " + (parts.usePattern(OTHER).matches() ? parts.group(1) : "text")
-                + " is no statement of Akkord, which has these:\n"
+                + " is not a supported statement; Akkord supports these:\n"
                 + STATEMENTS.indent(2).stripTrailing());
     }
 
@@ -164,7 +164,7 @@ public final class SqlSession implements AutoCloseable {
             return;
         }
         if (taken != null && (taken != kind || parts.group(1) == null)) {
-            throw new TableException("there is a " + taken.word() + " " + name + " already; say: "
+            throw new TableException("there is a " + taken.word() + " " + name + " already; use: "
                     + (taken == kind ? "create or replace " : "drop ") + taken.word());
         }
         String query = parts.group(6) == null
@@ -198,7 +198,7 @@ public final class SqlSession implements AutoCloseable {
             zone = named;
         } catch (DateTimeException unknown) {
             throw new TableException(
-                    "there is no time zone " + name + "; give one such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
+                    "there is no time zone " + name + "; use a zone such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
         }
     }
 

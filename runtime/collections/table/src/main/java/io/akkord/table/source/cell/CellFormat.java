@@ -36,21 +36,21 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
     /** Why its reader has refused a value, and what to do. */
     public String refusal(String column, String value) {
         if (type.kind() == CellType.Kind.TEXT) {
-            return ColumnNames.quoted(value) + " is not UTF-8; say what it is, such as encoding = 'windows-1252'";
+            return ColumnNames.quoted(value) + " is not UTF-8; specify the encoding, such as encoding = 'windows-1252'";
         }
         List<Convention> readings = conventionsOf(value).toList();
         if (readings.size() == 2) {
             return readings.get(0).question(value);
         }
         String form = convention == Convention.NEUTRAL ? "" : " with " + convention.meaning;
-        return "%s is no %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"
+        return "%s is not a valid %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"
                 .formatted(
                         ColumnNames.quoted(value),
                         type.name(),
                         pattern.isEmpty() ? form : " of the form " + pattern,
                         isGiven ? "another" : "its",
                         ColumnNames.quoted(column),
-                        (isGiven ? optionForForm() : ", or have it guessed from all rows by sample_size = -1")
+                        (isGiven ? optionForForm() : ", or infer it from all rows with sample_size = -1")
                                 + readings.stream()
                                         .map(order -> ", or set " + order.option)
                                         .collect(Collectors.joining()));
@@ -63,7 +63,7 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
 
     /** What to do if an {@link #UNSAMPLED} column has values of another type than text. */
     public static String unsampledRefusal(String column, String value, String type) {
-        return ("%s is no text, but the column is read as text because no sampled row has a value in it;"
+        return ("%s does not look like text, but the column is read as text because no sampled row has a value in it;"
                         + " give its type, as in types = {%s: '%s'}, or set sample_size = -1")
                 .formatted(ColumnNames.quoted(value), ColumnNames.quoted(column), type);
     }

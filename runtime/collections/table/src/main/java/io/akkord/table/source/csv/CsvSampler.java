@@ -147,7 +147,7 @@ final class CsvSampler implements Sampler {
                 && !Head.of(file, source.settings(), extras).dialect().equals(layout.dialect())
                 && names.size() > 1) {
             throw new TableException(
-                    "%s has '%s' between its cells, but %s has not; read them as two tables, or set delim"
+                    "%s has '%s' between its cells, but %s does not; read them as two tables, or set delim"
                             .formatted(
                                     FileSet.shown(first),
                                     extras.shown(layout.dialect()),

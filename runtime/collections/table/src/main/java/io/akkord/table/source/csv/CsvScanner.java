@@ -257,7 +257,7 @@ final class CsvScanner implements Closeable {
                     throw badQuote(
                             start,
                             after + 1,
-                            "goes on after its closing quote; set escape = '\\' if that stands before quotes, or");
+                            "continues after its closing quote; set escape = '\\' if a backslash escapes quotes, or");
                 }
                 add(start, at);
                 return after;
@@ -266,7 +266,7 @@ final class CsvScanner implements Closeable {
             }
         }
         if (isAllRead) {
-            throw badQuote(start, limit, "has no closing quote; if the file is not cut off, set");
+            throw badQuote(start, limit, "has no closing quote; if the file is not truncated, set");
         }
         return limit;
     }

@@ -77,7 +77,7 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
         given.refuseUnless(
                 "strict_mode",
                 "true|1",
-                "it would change malformed rows without a word; set ignore_errors, null_padding or quote = ''");
+                "it would silently change malformed rows; set ignore_errors, null_padding or quote = ''");
         given.flag("auto_detect");
         // These cannot change the result: all line ends are recognized, and rows keep their order.
         given.text("new_line", "\\\\r|\\\\n|\\\\r\\\\n|\r|\n|\r\n", "\\n, \\r or \\r\\n");
@@ -91,7 +91,7 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
         String thousands = given.text("thousands", "[.,' ]", "a point, a comma, a space or an apostrophe")
                 .orElse(" ");
         if (decimal.equals(thousands)) {
-            throw GivenOptions.wrong("thousands", thousands, "another character than the decimal_separator");
+            throw GivenOptions.wrong("thousands", thousands, "different from the decimal_separator");
         }
         if (decimal.equals(",") || thousands.equals(".")) {
             return Optional.of(Convention.DECIMAL_COMMA);

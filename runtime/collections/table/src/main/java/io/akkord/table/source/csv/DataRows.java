@@ -180,7 +180,7 @@ final class DataRows implements Closeable {
                     BadRow.Kind.TOO_MANY_COLUMNS,
                     scanner.row(),
                     width + 1,
-                    "%s stands beyond the columns %s; put quotes around values with '%s' in them, or set delim, skip or names"
+                    "%s is an extra cell after the columns %s; put quotes around values with '%s' in them, or set delim, skip or names"
                             .formatted(
                                     ColumnNames.quoted(scanner.text(width)),
                                     ColumnNames.shown(layout.names()),

@@ -21,7 +21,7 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
         int quote = character(options, "quote", '"');
         int escape = character(options, "escape", NONE);
         if (quote != NONE && (separator == quote || delimiter.indexOf(quote) >= 0)) {
-            throw GivenOptions.wrong("delim", options.list("delim").get(0), "another character than the quote");
+            throw GivenOptions.wrong("delim", options.list("delim").get(0), "different from the quote character");
         }
         return new Dialect(
                 separator,
@@ -54,7 +54,7 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
     }
 
     private static int character(GivenOptions options, String name, int otherwise) {
-        return options.text(name, "\\\\t|[\\p{ASCII}&&[^\r\n]]?", "one character of ASCII")
+        return options.text(name, "\\\\t|[\\p{ASCII}&&[^\r\n]]?", "one ASCII character")
                 .map(given ->
                         given.isEmpty() ? NONE : given.replace("\\t", "\t").codePointAt(0))
                 .orElse(otherwise);

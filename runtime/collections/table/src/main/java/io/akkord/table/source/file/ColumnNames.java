@@ -19,7 +19,7 @@ public final class ColumnNames {
 
     /** For messages. */
     public static final String TOO_MANY =
-            "more than " + LIMIT + " columns, which is the limit; write it long instead of wide";
+            "more than " + LIMIT + " columns, which is the limit; store the data with more rows and fewer columns";
 
     /** How deep lists and structs may lie in each other. */
     public static final int MAX_DEPTH = 64;

@@ -19,7 +19,7 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
     /** Relative paths become absolute here. */
     public static FileSet of(List<String> patterns, GivenOptions options) {
         if (patterns.isEmpty()) {
-            throw new TableException("A table needs at least one file, folder or pattern");
+            throw new TableException("A table needs at least one file, directory or pattern");
         }
         List<String> absolute = patterns.stream().map(Storage::absolute).toList();
         PathOptions paths = PathOptions.of(options);

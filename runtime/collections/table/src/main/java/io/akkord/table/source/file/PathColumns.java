@@ -56,7 +56,7 @@ public final class PathColumns {
             }
             if (!values.isEmpty() && !set.unionByName() && !names.equals(own.keySet())) {
                 throw new TableException(
-                        "%s lies in folders for %s, but %s for %s; set hive_partitioning = false or union_by_name = true"
+                        "%s has the partition keys %s, but %s has %s; set hive_partitioning = false or union_by_name = true"
                                 .formatted(FileSet.shown(files.get(0)), names, FileSet.shown(file), own.keySet()));
             }
             names.addAll(own.keySet());

@@ -103,7 +103,7 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
     private static void requireUnchanged(List<Column> planned, List<JdbcColumn> found) throws SQLException {
         List<Column> now = found.stream().map(JdbcColumn::column).toList();
         if (!now.equals(planned)) {
-            throw new SQLException("the columns were " + planned + " and are now " + now + "; make the table again");
+            throw new SQLException("the columns were " + planned + " and are now " + now + "; create the table again");
         }
     }
 }

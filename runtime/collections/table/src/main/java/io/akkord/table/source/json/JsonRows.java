@@ -97,7 +97,7 @@ final class JsonRows {
             } catch (BadRow bad) {
                 throw extras.skipsBadRows() && bad.canBeSkipped()
                         ? bad.fatal(
-                                "such a row can only be skipped in JSON Lines; if the file is that, set format = 'newline_delimited'")
+                                "such a row can only be skipped in JSON Lines; if the file has that format, set format = 'newline_delimited'")
                         : bad;
             }
         }
@@ -143,7 +143,7 @@ final class JsonRows {
                 throw new BadRow(
                         BadRow.Kind.FATAL,
                         count + 1,
-                        "more follows after the array of rows; if each line is a row, set format = 'newline_delimited'");
+                        "more data follows the array of rows; if each line is a row, set format = 'newline_delimited'");
             }
         } catch (JsonProcessingException e) {
             throw malformed(e);
@@ -153,7 +153,7 @@ final class JsonRows {
     private boolean startsArray(@Nullable JsonToken first) {
         boolean isGiven = extras.layout() == JsonExtras.Layout.ARRAY;
         if (isGiven && first != null && first != JsonToken.START_ARRAY) {
-            throw new BadRow(BadRow.Kind.FATAL, 1, "the file is no array; leave out format = 'array'");
+            throw new BadRow(BadRow.Kind.FATAL, 1, "the file is not an array; leave out format = 'array'");
         }
         return first == JsonToken.START_ARRAY && (isGiven || extras.layout() == JsonExtras.Layout.AUTO);
     }
@@ -225,7 +225,7 @@ final class JsonRows {
     }
 
     BadRow noObject() {
-        return new BadRow(BadRow.Kind.CAST, count + 1, "it is no object; records = false reads any value");
+        return new BadRow(BadRow.Kind.CAST, count + 1, "it is not an object; records = false reads any value");
     }
 
     private BadRow malformed(JsonProcessingException e) {
@@ -239,8 +239,8 @@ final class JsonRows {
 
     private static String beyondLimit(StreamConstraintsException e) {
         return e.getOriginalMessage().contains("nesting depth")
-                ? "it is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit; write it flatter"
-                : "it is beyond a limit: " + JsonSyntax.describe(e);
+                ? "it is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit; reduce the nesting"
+                : "it exceeds a limit: " + JsonSyntax.describe(e);
     }
 
     private void readRow(JsonParser parser, Visitor visitor) throws IOException {

@@ -108,7 +108,7 @@ final class ValueReader {
         String value = parser.getText();
         if (bits >= Character.MIN_SURROGATE && !UnicodeText.isWellFormed(value)) {
             throw badRow(ColumnNames.quoted(UnicodeText.escapeLoneSurrogates(value))
-                    + " has half of a surrogate pair, which is no character; remove it");
+                    + " has half of a surrogate pair, which is not a valid character; remove it");
         }
         text = value.getBytes(StandardCharsets.UTF_8);
         return text.length;
@@ -117,7 +117,7 @@ final class ValueReader {
     /** @param owner the number of the row or object whose field this reads */
     private void requireFirstIn(long owner) {
         if (lastOwner == owner) {
-            throw badRow("the field " + ColumnNames.quoted(shape.name()) + " is there twice; remove one");
+            throw badRow("the field " + ColumnNames.quoted(shape.name()) + " occurs twice; remove one");
         }
         lastOwner = owner;
     }
@@ -157,7 +157,7 @@ final class ValueReader {
                     BadRow.Kind.CAST,
                     rows,
                     column,
-                    ColumnNames.quoted(parser.getText()) + " begins no " + ColumnNames.quoted(shape.type()));
+                    ColumnNames.quoted(parser.getText()) + " is not the start of a valid " + ColumnNames.quoted(shape.type()));
         }
     }
 
@@ -205,7 +205,7 @@ final class ValueReader {
                 kind,
                 rows.count() + 1,
                 UnicodeText.escapeLoneSurrogates(column),
-                problem + "; have types guessed from all rows by sample_size = -1, or set types = {" + name
+                problem + "; infer the types from all rows with sample_size = -1, or set types = {" + name
                         + ": 'JSON'}");
     }
 }

@@ -152,7 +152,7 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
                     magic.equals("PARE")
                             ? "is encrypted; write it without encryption"
                             : "has no Parquet footer after its " + file.size()
-                                    + " bytes: it is cut off, still being written, or of another format");
+                                    + " bytes: it is truncated, still being written, or of another format");
         }
         long bytes = Integer.toUnsignedLong(end.getInt(end.limit() - TRAILER_BYTES)) + TRAILER_BYTES;
         if (bytes > file.size()) {

@@ -64,7 +64,7 @@ final class ConstantFolding {
                 List<String> values = workspace.query(
                         "SELECT to_json([#1])::VARCHAR FROM (" + select + ") LIMIT 2", row -> row.getString(1));
                 if (values.size() != 1) {
-                    throw notConstant("an expression gives several rows, or none");
+                    throw notConstant("an expression returns several rows, or none");
                 }
                 return FileFinder.JSON.readTree(values.get(0)).path(0);
             } catch (SQLException e) {
@@ -76,7 +76,7 @@ final class ConstantFolding {
 
     private void spell(JsonNode value, ObjectNode expression) {
         if (value.isNull()) {
-            throw notConstant("an expression gives NULL");
+            throw notConstant("an expression returns NULL");
         }
         if (value.isValueNode()) {
             expression.putObject("literal").put("text", value.asText());
@@ -98,6 +98,6 @@ final class ConstantFolding {
 
     private TableException notConstant(String why) {
         return new TableException(
-                "The arguments of " + called + " must be written out, or be made of constants: " + why);
+                "The arguments of " + called + " must be literals or constant expressions: " + why);
     }
 }

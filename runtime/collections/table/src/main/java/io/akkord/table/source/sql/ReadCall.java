@@ -97,7 +97,7 @@ record ReadCall(List<String> patterns, List<Option> options) {
                 value.path("column_names").size() == 1 ? value.at("/column_names/0") : value.at("/literal/text");
         if (text.isMissingNode() || value.at("/literal/kind").asText().startsWith("NULL")) {
             throw new TableException("The arguments of " + called
-                    + " must be written out: texts, numbers, true, false, or lists and structs of these");
+                    + " must be literals: strings, numbers, true, false, or lists and structs of these");
         }
         return text.asText();
     }

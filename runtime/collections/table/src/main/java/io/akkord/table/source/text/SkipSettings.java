@@ -34,7 +34,7 @@ public record SkipSettings(String errorsTable, String scansTable, long limit, in
             throw GivenOptions.wrong("ignore_errors", "false", "true where rejects are stored");
         }
         if (settings.errorsTable.equalsIgnoreCase(settings.scansTable)) {
-            throw GivenOptions.wrong("rejects_scan", settings.scansTable, "another name than rejects_table");
+            throw GivenOptions.wrong("rejects_scan", settings.scansTable, "different from rejects_table");
         }
         return skips ? Optional.of(settings) : Optional.empty();
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** A file as UTF-8 without a byte order mark, however it is compressed and encoded. A small one is fetched only once. */
 public final class TextFile {
     private static final String ADVICE =
-            "; say what it is, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254', 'MacRoman' or 'Shift_JIS'";
+            "; specify the encoding, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254', 'MacRoman' or 'Shift_JIS'";
 
     private final Storage storage;
     private final StoredFile stored;
@@ -59,7 +59,7 @@ public final class TextFile {
     /** The text of a range of the stored bytes, which is all of them unless the file {@link #isSeekable}. */
     public InputStream open(long from, long to) throws IOException {
         String refusal = FileSet.shown(stored) + " has bytes that are not " + charset()
-                + "; say what it is by the option encoding";
+                + "; specify its character set with the option encoding";
         return text.encoding().toUtf8(text.open(from, to), refusal);
     }
 

@@ -48,7 +48,7 @@ public final class TextListing {
         if (own.columns().isEmpty() || own.columns().size() > ColumnNames.LIMIT) {
             throw new TableException(set.label()
                     + (own.columns().isEmpty()
-                            ? " is empty: there is not even the name of a column"
+                            ? " is empty: it has no rows and no column names"
                             : " has " + ColumnNames.TOO_MANY));
         }
         PathColumns paths = new PathColumns(set, additional, listed, own.columns());

@@ -86,7 +86,7 @@ public final class Struct {
             int type = head & 15;
             field = (short) (head >> 4 == 0 ? signed((int) varint(in)) : field + (head >> 4));
             if (depth == 0 && field >= 0 && field < FIELDS) {
-                require(!has(field), "a field is there twice");
+                require(!has(field), "a field occurs twice");
                 starts[field] = in.position();
                 types[field] = (byte) type;
             }
@@ -121,7 +121,7 @@ public final class Struct {
 
     private static int size(ByteBuffer in) {
         long size = varint(in);
-        require(size >= 0 && size <= in.remaining(), "a field is longer than all");
+        require(size >= 0 && size <= in.remaining(), "a field is longer than the remaining data");
         return (int) size;
     }
 
@@ -134,7 +134,7 @@ public final class Struct {
                 return value;
             }
         }
-        throw new IllegalArgumentException("a number has no end");
+        throw new IllegalArgumentException("a number is not terminated");
     }
 
     private static int signed(int zigzag) {
