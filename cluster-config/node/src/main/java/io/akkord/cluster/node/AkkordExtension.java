@@ -30,9 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Akkord for an actor system that the user made. On one for clusters it does what {@code akkord.roles}, or else the cluster
- * roles, say; the system's owner looks after its membership, and an orphaned worker is logged, not restarted. Beside any
- * other runs a node that is a cluster by itself.
+ * Integrates Akkord with an Akka actor system that your application created.
+ *
+ * <p>In a clustered actor system, the extension assumes the roles in {@code akkord.roles}, or the Akka cluster roles if
+ * that setting is empty. Your application manages the system's membership, so a worker that loses its coordinators logs
+ * an error instead of restarting. For a non-clustered actor system, the extension starts a separate, standalone node.
  */
 public final class AkkordExtension implements Extension {
 
@@ -44,24 +46,31 @@ public final class AkkordExtension implements Extension {
         this.access = access;
     }
 
-    /** The extension of a system, started at the first call. */
+    /** Returns the extension of an actor system, starting the extension on the first call. */
     public static AkkordExtension get(ActorSystem<?> system) {
         return Id.INSTANCE.get(system);
     }
 
-    /** @throws io.akkord.api.ClusterUnavailableException if the system is in no cluster, and will not be */
+    /**
+     * Returns access to the session and to cluster-wide operations.
+     *
+     * @throws io.akkord.api.ClusterUnavailableException if the actor system is not in a cluster and is not going to
+     *     join one
+     */
     public ClusterAccess access() {
         return access.get();
     }
 
-    /** Identifies the extension; also for {@code akka.actor.typed.extensions}. */
+    /** Identifies the extension to Akka. You can list this class in {@code akka.actor.typed.extensions}. */
     public static final class Id extends ExtensionId<AkkordExtension> {
 
         private static final Id INSTANCE = new Id();
 
         private Id() {}
 
-        /** By this name Akka finds the identifier if the extension is listed in a configuration. */
+        /**
+         * Returns the singleton identifier. Akka calls this method when the extension is listed in the configuration.
+         */
         public static Id getInstance() {
             return INSTANCE;
         }

@@ -27,8 +27,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a cluster in this JVM: a coordinator, a worker, a client, or several in one. It keeps itself in the cluster
- * until it is closed. Safe for use by several threads.
+ * Runs a cluster node inside this JVM, as a coordinator, a worker, a client, or a combination of these roles. The node
+ * maintains its cluster membership until it is closed. This class is thread-safe.
+ *
+ * <pre>{@code
+ * try (AkkordNode node = AkkordNode.start(com.typesafe.config.ConfigFactory.load(), "worker")) {
+ *   System.out.println("listening on " + node.address());
+ *   node.ended().toCompletableFuture().join();
+ * }
+ * }</pre>
  */
 public final class AkkordNode implements AutoCloseable {
 
@@ -57,29 +64,32 @@ public final class AkkordNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node and waits until it is a member of its cluster; a worker waits for a coordinator up to
-     * {@code akkord.worker.orphan-timeout}.
+     * Starts a node and blocks until the node has joined its cluster. A worker waits for a coordinator for up to
+     * {@code akkord.worker.orphan-timeout}. The settings {@code akkord.profile} and {@code akkord.roles} determine the
+     * node's roles. If neither is set, the node forms a single-node cluster.
      *
-     * @param config such as {@code ConfigFactory.load()}; {@code akkord.profile} or {@code akkord.roles} say what the
-     *     node does, and without both it is a cluster by itself
-     * @throws io.akkord.api.SettingsException if a setting is wrong
-     * @throws NodeStartException if a port is taken or a directory cannot be used
-     * @throws io.akkord.api.ClusterUnavailableException if no coordinator answered
+     * @param config the settings, such as the result of {@code ConfigFactory.load()}
+     * @throws io.akkord.api.SettingsException if a setting is invalid
+     * @throws NodeStartException if a port is in use or a directory is unusable
+     * @throws io.akkord.api.ClusterUnavailableException if no coordinator responded
      */
     public static AkkordNode start(Config config) {
         return start(config, ProgramClasses.ofThisThread());
     }
 
     /**
-     * As {@link #start(Config)}, with operations from another class loader.
+     * Starts a node like {@link #start(Config)}, but loads operations from the given class loader.
      *
-     * @param userClasses has the classes of the operations that may run here
+     * @param userClasses loads the classes of the operations that may run on this node
      */
     public static AkkordNode start(Config config, ClassLoader userClasses) {
         return start(SettingsReader.read(ConfigLayers.forNode(config)), userClasses, new ActorEntry());
     }
 
-    /** Starts a node of one profile, whatever {@code akkord.profile} says. */
+    /**
+     * Starts a node like {@link #start(Config)} with the given profile, such as {@code worker}, which takes precedence
+     * over {@code akkord.profile}.
+     */
     public static AkkordNode start(Config config, String profile) {
         return start(
                 SettingsReader.read(ConfigLayers.forProfile(config, profile)),
@@ -88,9 +98,9 @@ public final class AkkordNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node that is the whole cluster, for the program that starts it. What ended programs left unfinished waits, as
-     * {@code akkord.local.resume} says. Only if its settings give it a port, worker processes or
-     * coordinators to join is it a member of a cluster that others can join.
+     * Starts a standalone node for the calling program. The setting {@code akkord.local.resume} determines what happens
+     * to graphs that earlier runs left unfinished. Other nodes can join only if the settings specify a port, worker
+     * processes, or coordinators to join.
      */
     public static AkkordNode startLocal(Config config) {
         Preloader.start();
@@ -122,7 +132,11 @@ public final class AkkordNode implements AutoCloseable {
         }
     }
 
-    /** The session for the program that has started this node as its own cluster; closing it closes the node. */
+    /**
+     * Returns a session for the program that started this standalone node. Closing the session closes the node.
+     *
+     * @param program a class of the program, whose code is sent to worker processes if it is not on their class path
+     */
     public Session sessionOf(Class<?> program) {
         // Worker processes have the class path, and lack only what is beside it.
         if (processes != null && program.getClassLoader() != ClassLoader.getSystemClassLoader()) {
@@ -170,51 +184,67 @@ public final class AkkordNode implements AutoCloseable {
         }
     }
 
-    /** A session on the cluster that this node is in. Closing it does not close the node. */
+    /** Returns a session on this node's cluster. Closing the session does not close the node. */
     public Session akkord() {
         return access().session();
     }
 
-    /** The session, and what can be asked of the cluster as a whole. */
+    /** Returns access to the session and to cluster-wide operations. */
     public ClusterAccess access() {
         return life.access();
     }
 
-    /** Where the node listens. */
+    /** Returns the address on which the node listens for control messages. */
     public HostPort address() {
         return life.address();
     }
 
-    /** Where it serves health and metrics; empty unless {@code akkord.http.port} is set. */
+    /**
+     * Returns the URL at which the node serves health checks and metrics. The result is empty unless
+     * {@code akkord.http.port} is set.
+     */
     public Optional<URI> http() {
         return Optional.ofNullable(http).map(HttpPort::url);
     }
 
-    /** The address of the console on that port, with its key; empty unless it is a coordinator that has {@code akkord-console}. */
+    /**
+     * Returns the URL of the web console, including its access key. The result is empty unless the node is a
+     * coordinator with an HTTP port and the {@code akkord-console} dependency.
+     */
     public Optional<URI> console() {
         return Optional.ofNullable(http).flatMap(HttpPort::console);
     }
 
+    /** Returns the roles of this node. */
     public Set<Role> roles() {
         return plan.roles();
     }
 
-    /** Where the node keeps its journal and results. */
+    /** Returns the node's data directory, which by default contains its journal and stored results. */
     public Path directory() {
         return plan.directory();
     }
 
-    /** Whether no operation may run here, as the setting {@code akkord.allow} is empty. */
+    /**
+     * Returns whether the node rejects all operations, because {@code akkord.allow} is empty and the node does not run
+     * code that clients send.
+     */
     public boolean allowsNothing() {
         return plan.settings().allow().isEmpty() && !plan.settings().code().runs();
     }
 
-    /** Completes when the node is closed, and exceptionally when it had to end by itself: the cause says why. */
+    /**
+     * Returns a stage that completes when the node is closed. If the node stops because of an error, the stage
+     * completes exceptionally with that error.
+     */
     public CompletionStage<Void> ended() {
         return life.ended();
     }
 
-    /** Leaves the cluster and ends what the node started. Graphs go on elsewhere, or at the next start. */
+    /**
+     * Leaves the cluster and releases the node's resources. Unfinished graphs continue on other nodes, or can resume
+     * after the next start. Repeated calls have no effect.
+     */
     @Override
     public synchronized void close() {
         if (closed) {

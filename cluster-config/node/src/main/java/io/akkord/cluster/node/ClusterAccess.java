@@ -10,33 +10,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** A session on a cluster with what can be asked of the cluster as a whole. Safe for use by several threads. */
+/**
+ * Provides a session together with cluster-wide operations, such as listing graphs and draining nodes. Implementations
+ * are thread-safe.
+ */
 public interface ClusterAccess extends AutoCloseable {
 
-    /** The session; closing it is left to {@link #close}. */
+    /** Returns the session. Call {@link #close} on this object instead of closing the session directly. */
     Session session();
 
-    /** The state of every graph that the coordinators know. */
+    /** Requests the status of every graph that the coordinators know. */
     CompletionStage<List<GraphStatus>> graphs();
 
     /**
-     * Asks a node to leave in good order, as if its process had been told to end. May be repeated, to see whether it has.
+     * Asks a node to leave the cluster gracefully, as it would on a termination signal. Repeat the call to check
+     * whether the node has left.
      *
-     * @param node its address as {@code host:port}
-     * @return empty while the node is there and about to leave; the nodes that there are if it is not, or not any more;
-     *     fails with {@link io.akkord.api.AkkordException} if it is the only coordinator
+     * @param node the node's address as {@code host:port}
+     * @return a stage with an empty value while the node is still leaving, or with the current nodes if the node is not
+     *     a member; the stage fails with {@link io.akkord.api.AkkordException} if the node is the only coordinator
      */
     CompletionStage<Optional<List<String>>> askToLeave(String node);
 
-    /** Why a task of a graph ran where and when it did, from the coordinator's journal. */
+    /**
+     * Requests an explanation of where and when a task ran, based on the coordinator's journal.
+     *
+     * @param task the key of the task within the graph
+     */
     CompletionStage<Explanation> explain(GraphId graph, String task);
 
-    /** What operators ask: nodes, conditions of graphs, the journal. */
+    /** Returns the administrative interface for nodes, graph conditions and the journal. */
     default ClusterAdmin admin() {
         return ((ClusterSession) session()).admin();
     }
 
-    /** Ends what was started for this access, never a durable graph. */
+    /** Releases the resources that were started for this object. Durable graphs are not cancelled. */
     @Override
     void close();
 }

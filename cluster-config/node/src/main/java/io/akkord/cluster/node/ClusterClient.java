@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** A client outside the cluster, with an actor system of its own. */
+/**
+ * Connects a program to a running cluster without making the program a cluster member. The client runs its own actor
+ * system until it is closed.
+ */
 public final class ClusterClient implements ClusterAccess {
 
     private final ActorSystem<?> system;
@@ -40,11 +43,13 @@ public final class ClusterClient implements ClusterAccess {
     }
 
     /**
-     * Connects to a running cluster. Coordinators on another machine answer to the address from which this one reaches
+     * Connects to a running cluster. Remote coordinators reply to the local address through which this machine reaches
      * them, unless {@code akkord.host} is set.
      *
-     * @param coordinators where coordinators listen; empty for those of discovery, or else {@code akkord.cluster}
-     * @throws io.akkord.api.ClusterUnavailableException at once if none of them listens, or lets this program in
+     * @param coordinators the coordinators' addresses; if empty, discovery or {@code akkord.cluster} supplies the
+     *     addresses
+     * @throws io.akkord.api.ClusterUnavailableException immediately, if no coordinator is listening or none accepts
+     *     this client
      */
     public static ClusterClient connect(Config config, List<HostPort> coordinators) {
         NodePlan here = plan(config);
@@ -94,7 +99,12 @@ public final class ClusterClient implements ClusterAccess {
         }
     }
 
-    /** The session for a program: its graphs take its code with them, and closing it closes this client. */
+    /**
+     * Returns a session that sends a program's code to the cluster with its graphs. Closing the session closes this
+     * client.
+     *
+     * @param program a class of the program whose code is sent
+     */
     public Session sessionOf(Class<?> program) {
         ((ClusterSession) session()).sendCodeOf(program);
         return new OwningSession(this::session, this::close);

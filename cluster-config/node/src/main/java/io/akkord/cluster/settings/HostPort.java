@@ -3,13 +3,18 @@ package io.akkord.cluster.settings;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.Redaction;
 
-/** Where a node listens. IPv6 addresses are written in brackets: {@code [::1]:2551}. */
+/**
+ * Holds the network address of a node. The string form encloses IPv6 addresses in brackets, as in {@code [::1]:2551}.
+ *
+ * @param host a host name or an IP address, without brackets
+ * @param port the TCP port
+ */
 public record HostPort(String host, int port) {
 
     /**
-     * Reads {@code host:port}.
+     * Parses an address of the form {@code host:port}.
      *
-     * @throws SettingsException naming the text and its form
+     * @throws SettingsException if the address is malformed, or if the port is not between 1 and 65,535
      */
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** What a node does. It may have several roles. */
+/** Lists the roles of a node. One node can have several roles. */
 public enum Role {
     /** Supervises graphs and keeps their journal. */
     COORDINATOR,
@@ -15,12 +15,16 @@ public enum Role {
     /** Submits graphs. */
     CLIENT;
 
-    /** The name in settings, on the command line and in the cluster's membership. */
+    /** Returns the lowercase name that is used in settings, on the command line and in cluster membership. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws SettingsException naming the word, the likely one and all there are */
+    /**
+     * Returns the role with the given name, ignoring case.
+     *
+     * @throws SettingsException if no role has that name; the message lists the valid names
+     */
     public static Role of(String word) {
         List<String> words = Arrays.stream(values()).map(Role::word).toList();
         int index = words.indexOf(word.toLowerCase(Locale.ROOT));

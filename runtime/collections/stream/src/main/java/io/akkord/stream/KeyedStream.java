@@ -22,8 +22,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stream whose records with equal keys meet. Operators that keep state get the records of a key in the order of event time: a
- * record waits until the watermark has passed it, and one that is already behind the watermark is processed next.
+ * Groups the records of a stream by key, for windows, joins and other stateful operations. Obtain an instance from
+ * {@link RecordStream#keyBy}. Instances are immutable, and their methods only define processing steps.
+ *
+ * <p>Operators whose results depend on the order receive each key's records in event-time order. A record waits until
+ * the watermark has passed it, and a record that arrives behind the watermark is processed next.
+ *
+ * <pre>{@code
+ * record Click(String user, Instant time, long cents) {}
+ *
+ * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
+ *     .keyBy(Click::user)
+ *     .reduce(Windows.tumbling(Duration.ofMinutes(1)), Click::cents, Long::sum)
+ *     .start("cents-per-minute", JsonFiles.in("totals"));
+ * }</pre>
+ *
+ * @param <K> the type of the keys
+ * @param <T> the type of the records
  */
 public final class KeyedStream<K, T> {
 
@@ -38,19 +53,26 @@ public final class KeyedStream<K, T> {
     }
 
     /**
-     * Names the state of the operator that follows. A later program finds the state by this name, wherever the operator then is.
-     * Without a name, state is matched by the kind of its operator and by the sources that feed it.
+     * Names the state of the next operator, so that a changed program finds the state even if the operator has moved.
+     * Without a name, state is matched by the kind of operator and by the sources that feed the operator.
      *
-     * @param name 1 to 64 letters, digits, dashes and underscores, unique in the stream
+     * @param name 1 to 64 letters, digits, dashes and underscores, unique within the stream
      */
     public KeyedStream<K, T> withStateName(String name) {
         return new KeyedStream<>(records, key, Names.require("state", name));
     }
 
     /**
-     * Gives each window that has records once, when the watermark has reached its end.
+     * Aggregates the records of each key in windows of event time. Each window that contains records is emitted once,
+     * when the watermark reaches the end of the window. A record that arrives after its window has closed is late and
+     * does not update the result.
      *
-     * @param reduce must be associative and commutative. If it throws, the stream fails, because no single record is to blame
+     * <p>If the reduce function throws, the stream fails even with {@link StreamOptions#skippingPoison()}, because the
+     * failure cannot be attributed to one record.
+     *
+     * @param windows the tumbling, sliding or session windows
+     * @param value extracts the non-null value to aggregate from a record
+     * @param reduce combines two values; must be associative and commutative, and must not return null
      */
     public <V> RecordStream<Window<K, V>> reduce(
             Windows windows, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
@@ -62,9 +84,12 @@ public final class KeyedStream<K, T> {
     }
 
     /**
-     * Gives for each record its key and the reduction of all records of that key so far.
+     * Computes a running aggregate for each key. After each record, the operator emits the key and the aggregate of the
+     * key's records so far.
      *
-     * @param expiry as for {@link #mapWithState}
+     * @param expiry how much event time may pass after a key's last record before the aggregate is discarded
+     * @param value extracts the non-null value to aggregate from a record
+     * @param reduce combines the previous aggregate with a value, and must not return null
      */
     public <V> RecordStream<Pair<K, V>> reduce(
             Duration expiry, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
@@ -72,47 +97,83 @@ public final class KeyedStream<K, T> {
     }
 
     /**
-     * Calls a function with each record and the state of its key, if that has one.
+     * Transforms each record with a function that keeps one state value per key. The function receives an empty
+     * {@code Optional} if the key is new or its state has expired. Each batch reads and writes an accessed value in
+     * full, so use {@link #process(ProcessFunction)} for large collections.
      *
-     * @param expiry a key loses its state when more than this much event time has passed since its last record
-     * @param function returns the next state and an output record. Either may be null for none
+     * <p>This example drops repeated lines:
+     *
+     * <pre>{@code
+     * Streams.in(akkord).text(Folder.of("ids"))
+     *     .keyBy(id -> id)
+     *     .<Boolean, String>mapWithState(Duration.ofHours(1),
+     *         (seen, id) -> new Pair<>(true, seen.isPresent() ? null : id))
+     *     .start("distinct-ids", JsonFiles.in("distinct"));
+     * }</pre>
+     *
+     * @param expiry how much event time may pass after a key's last record before the state is discarded
+     * @param function returns a pair of the new state and the output; a null state clears the state, and a null output
+     *     emits nothing
      */
     public <S, R> RecordStream<R> mapWithState(Duration expiry, Operation2<Optional<S>, T, Pair<S, R>> function) {
         return whole(new StateMapping(Millis.of("the expiry", expiry, 1), false, Untyped.of(function)), List.of(this));
     }
 
-    /** Calls a function with each record. It can keep value, list and map state for the key, and emit to several outputs. */
+    /**
+     * Calls a process function for each record. The function can keep value, list and map state for the record's key,
+     * and can emit any number of records to the main output and to side outputs. To set timers, use
+     * {@link #process(ProcessFunction, ProcessFunction)} instead.
+     */
     public <R> RecordStream<R> process(ProcessFunction<K, T, R> onRecord) {
         return whole(new Processing(Untyped.of(onRecord), Optional.empty()), List.of(this))
                 .output("");
     }
 
-    /** As {@link #process(ProcessFunction)}, with a second function for the timers that either of them sets. */
+    /**
+     * Calls one process function for each record and another for each event-time timer. Both functions share the key's
+     * state, and both can emit records and set timers. State remains until a function clears it. See
+     * {@link io.akkord.stream.process.ProcessContext} for an example.
+     *
+     * @param onRecord handles a record
+     * @param onTimer handles a timer, and receives the time for which the timer was set
+     */
     public <R> RecordStream<R> process(ProcessFunction<K, T, R> onRecord, ProcessFunction<K, Instant, R> onTimer) {
         return whole(new Processing(Untyped.of(onRecord), Optional.of(Untyped.of(onTimer))), List.of(this))
                 .output("");
     }
 
-    /** Pairs each record with each one of the other stream that has its key and a time at most this far from its own. */
+    /**
+     * Performs an inner interval join. Each record is paired with every record of the other stream that has the same
+     * key and a sufficiently close event time.
+     *
+     * @param within the maximum difference between the two event times, inclusive and in either direction
+     */
     public <U> RecordStream<Pair<T, U>> join(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 0);
     }
 
-    /** As {@link #join}, and a record of this stream that has no partner is given alone, once the watermark has passed the distance. */
+    /**
+     * Performs a left interval join. In addition to the pairs of {@link #join}, each unmatched record of this stream is
+     * emitted with an empty {@code Optional} once the watermark has passed the record's time plus {@code within}.
+     */
     public <U> RecordStream<Pair<T, Optional<U>>> leftJoin(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 1);
     }
 
-    /** As {@link #leftJoin}, for the records of both streams. */
+    /**
+     * Performs a full outer interval join, which works like {@link #leftJoin} but emits the unmatched records of both
+     * streams.
+     */
     public <U> RecordStream<Pair<Optional<T>, Optional<U>>> outerJoin(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 2);
     }
 
     /**
-     * Pairs each record with the latest record of its key in the other stream, up to and including its own time. A record that is
-     * behind the watermark is late if a later record of the other stream has replaced that one.
+     * Pairs each record with the other stream's latest record for the same key, as of the record's own event time
+     * (inclusive). The {@code Optional} is empty if there is no such record. A record that arrives behind the watermark
+     * is late if its match has already been replaced by a newer record.
      *
-     * @param expiry how long in event time a record of the other stream stays valid unless it is replaced
+     * @param expiry how long, in event time, a record of the other stream remains valid unless it is replaced
      */
     public <U> RecordStream<Pair<T, Optional<U>>> joinLatest(KeyedStream<K, U> other, Duration expiry) {
         return whole(new LatestJoin(Millis.of("the expiry", expiry, 1)), List.of(this, other));

@@ -17,7 +17,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Records that never end, each with a time. Functions must give the same for the same record each time, as a task may run again. */
+/**
+ * Describes an unbounded sequence of records, each of which has an event time. Create a stream with {@link Streams},
+ * add transformations, and run it with {@link #start(String, Sink)}. No record is read before the stream is started.
+ *
+ * <p>Instances are immutable and thread-safe. Functions run on the workers and must be deterministic, because a batch
+ * may be computed again after a failure.
+ *
+ * <pre>{@code
+ * Streams.in(akkord).text(Folder.of("logs"))
+ *     .filter(line -> line.contains("ERROR"))
+ *     .map(String::strip)
+ *     .start("errors", JsonFiles.in("errors"));
+ * }</pre>
+ *
+ * @param <T> the type of the records
+ */
 public final class RecordStream<T> {
 
     private final Session session;
@@ -28,46 +43,71 @@ public final class RecordStream<T> {
         this.branches = branches;
     }
 
+    /**
+     * Returns a stream with the result of applying a function to each record. Each result keeps the event time of its
+     * input record.
+     */
     public <R> RecordStream<R> map(Operation1<? super T, ? extends R> function) {
         return then(new Step.Mapping(Untyped.of(function)));
     }
 
+    /** Returns a stream with only the records for which the predicate returns true. */
     public RecordStream<T> filter(Operation1<? super T, Boolean> test) {
         return then(new Step.Filtering(Untyped.of(test)));
     }
 
+    /**
+     * Returns a stream in which each record is replaced by zero or more records. The new records keep the event time of
+     * their input record.
+     */
     public <R> RecordStream<R> flatMap(Operation1<? super T, ? extends Iterable<? extends R>> function) {
         return then(new Step.Expanding(Untyped.of(function)));
     }
 
     /**
-     * Pairs each record with the value of its key in a {@linkplain Session#publish published} map. The stream loads the map again
-     * about every 10 seconds, and waits while it is not published. {@link Streams#replaceLookupTable} replaces it without a gap.
+     * Pairs each record with a value from a {@linkplain Session#publish published} map, or with an empty
+     * {@code Optional} if the map lacks the key. The stream reloads the map about every 10 seconds, and waits if the
+     * map is no longer published. Use {@link Streams#replaceLookupTable} to replace the map without interrupting the
+     * stream.
+     *
+     * @param published the name of the published map
+     * @param key extracts the lookup key from a record
      */
     public <V> RecordStream<Pair<T, Optional<V>>> lookUp(String published, Operation1<? super T, ?> key) {
         return then(new Step.Lookup(published, Untyped.of(key)));
     }
 
+    /** Returns a stream with all records of this stream and the other stream, including duplicates. */
     public RecordStream<T> union(RecordStream<? extends T> other) {
         return new RecordStream<>(
                 session,
                 Stream.concat(branches.stream(), other.branches.stream()).toList());
     }
 
-    /** @param key gives a string, number, enum or time, or a record or list of such */
+    /**
+     * Groups the records by key, which makes windows, joins and other stateful operations available.
+     *
+     * @param key returns a non-null string, number, enum or time, or a record or list of those types
+     */
     public <K> KeyedStream<K, T> keyBy(Operation1<? super T, ? extends K> key) {
         return new KeyedStream<>(this, key, "");
     }
 
-    /** The records of each window as a table, with a column for each component. Needs {@code akkord-table}. */
+    /**
+     * Presents the records of each window as a table that can be queried with SQL. This method requires the
+     * {@code akkord-table} dependency.
+     *
+     * @param type the class of the records, whose components become the table's columns
+     */
     public WindowTables toTable(Windows windows, Class<? extends Record> type) {
         return new WindowTables(session, this, windows, type);
     }
 
     /**
-     * A side output of the process function whose main output this stream is.
+     * Returns a side output of the process function that produced this stream. Use {@link StreamOptions#withSink} to
+     * write the side output to a sink.
      *
-     * @throws IllegalStateException unless this stream was returned by {@link KeyedStream#process}
+     * @throws IllegalStateException if this stream was not returned directly by {@link KeyedStream#process}
      */
     public <S> RecordStream<S> sideOutput(SideOutput<S> output) {
         Branch first = branches.get(0);
@@ -80,18 +120,24 @@ public final class RecordStream<T> {
         return from(first.head()).output(output.name());
     }
 
-    /** As {@link #start(String, Sink, StreamOptions)}, with the default options. */
+    /** Starts or resumes the stream with the default options. See {@link #start(String, Sink, StreamOptions)}. */
     public StreamHandle start(String name, Sink<? super T> sink) {
         return start(name, sink, StreamOptions.DEFAULT);
     }
 
     /**
-     * Starts the stream, which then runs without this program. If a stream of this name is running, is paused or has failed, it
-     * continues with its offsets and state, and with these functions, sinks and options.
+     * Starts the stream and returns without waiting for its results. On a cluster, the stream keeps running after this
+     * program exits. In a local session, the stream runs only while the session is open.
      *
-     * @param name 1 to 64 letters, digits, dashes and underscores
-     * @throws io.akkord.stream.value.StreamException if the stored offsets or state do not fit this program, or if the stream has
-     *     ended and has unread input. The stream is then left as it is
+     * <p>If a stream with this name is running, paused or failed, that stream continues from its stored offsets and
+     * state with the new functions, sinks and options. Calling this method again is therefore the way to resume after a
+     * restart and to deploy changed code.
+     *
+     * @param name identifies the stream; 1 to 64 letters, digits, dashes and underscores
+     * @param sink receives the records of this stream
+     * @return a handle for monitoring and controlling the stream
+     * @throws io.akkord.stream.value.StreamException if the stored offsets or state are incompatible with this program,
+     *     or if the stream has finished and has unread input; the existing stream is left unchanged
      */
     public StreamHandle start(String name, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
@@ -100,12 +146,15 @@ public final class RecordStream<T> {
     }
 
     /**
-     * As {@link #start(String, Sink, StreamOptions)}, but the stream drops its state and goes back, even if it has ended. It gives
-     * all results from a time on again, and its sinks take them as new. Windows that end after that time are complete. Its counts
-     * start at 0.
+     * Deploys this program under the name of an existing stream, and reprocesses the input from an earlier event time.
+     * A finished stream can be rewound too.
      *
-     * @throws io.akkord.stream.value.StreamException if it has not passed that time, or if a source has lost records that it needs.
-     *     The stream is then left as it is
+     * <p>The stream discards its state, resets its counts to zero, and rereads enough input to complete every window
+     * that ends after the given time. Sinks treat the repeated results as new records.
+     *
+     * @param time the event time from which results are emitted again
+     * @throws io.akkord.stream.value.StreamException if the stream has not reached that time, uses processing time, or
+     *     needs records that a source no longer has; the existing stream is left unchanged
      */
     public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);

@@ -14,7 +14,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A stream that was started. Losing the handle does not stop the stream, and {@link Streams#attach} gets it back. */
+/**
+ * Monitors and controls a stream that has been started. Discarding the handle does not stop the stream, and
+ * {@link Streams#attach} returns a new handle. Handles are thread-safe.
+ *
+ * <pre>{@code
+ * StreamHandle stream = Streams.in(akkord).attach("totals");
+ * System.out.println("backlog: " + stream.status().lag());
+ * stream.pause();
+ * stream.resume();
+ * }</pre>
+ */
 public final class StreamHandle {
 
     private final Series series;
@@ -27,7 +37,11 @@ public final class StreamHandle {
         return series;
     }
 
-    /** @throws GraphNotFoundException if there is no such stream */
+    /**
+     * Returns the stream's current state and its most recently recorded metrics.
+     *
+     * @throws GraphNotFoundException if the stream does not exist
+     */
     public StreamStatus status() {
         return series.look(this::status);
     }
@@ -69,10 +83,12 @@ public final class StreamHandle {
     }
 
     /**
-     * Waits until the current round has completed. If the stream is idle, it waits 10 seconds for records and then for their round.
+     * Blocks until the current round has completed, and returns the updated status. A round is a group of micro-batches
+     * that lasts about 10 seconds. If the stream is idle, this method waits 10 seconds for new records, and then for
+     * the round that processes them.
      *
      * @throws TaskFailedException if the stream has failed
-     * @throws GraphCancelledException if it was paused, or was started again meanwhile
+     * @throws GraphCancelledException if the stream is paused, or was started again during the wait
      */
     public StreamStatus awaitRound() {
         if (series.look(this::awaitLast)) {
@@ -96,8 +112,12 @@ public final class StreamHandle {
     }
 
     /**
-     * Waits for a stream that was started with {@link StreamOptions#untilEnd()} or {@link StreamOptions#availableNow()}. It throws as
-     * {@link #awaitRound} does.
+     * Blocks until the stream has processed its input, and returns the final status. This method returns normally only
+     * for a stream that was started with {@link StreamOptions#untilEnd()} or {@link StreamOptions#availableNow()}. For
+     * any other stream, it blocks as long as the stream runs.
+     *
+     * @throws TaskFailedException if the stream has failed
+     * @throws GraphCancelledException if the stream is paused, or was started again during the wait
      */
     public StreamStatus await() {
         while (true) {
@@ -111,22 +131,31 @@ public final class StreamHandle {
         }
     }
 
-    /** Stops the stream until it is resumed or started again. It keeps its state, and does not read again what it has written. */
+    /**
+     * Pauses the stream until it is resumed or started again. The stream keeps its state, and later continues after the
+     * last batch that it wrote.
+     */
     public void pause() {
         series.pause();
     }
 
-    /** Continues a stream that is paused or has failed, with the program and the options that it had. It needs a worker. */
+    /** Resumes a paused or failed stream with its stored program and options. At least one worker must be available. */
     public void resume() {
         takeOver(false, Optional.empty());
     }
 
-    /** As {@link #resume()}, and accepts the losses that sources report until the stream has caught up. Later losses fail it again. */
+    /**
+     * Resumes the stream like {@link #resume()}, and accepts any lost records that its sources report until the stream
+     * has caught up. A later loss fails the stream again.
+     */
     public void resumeAcceptingDataLoss() {
         takeOver(true, Optional.empty());
     }
 
-    /** As {@link RecordStream#rewind}, with the program, the sinks and the options that the stream has. */
+    /**
+     * Reprocesses the input from an earlier event time with the stream's stored program, sinks and options. See
+     * {@link RecordStream#rewind} for the effects and restrictions.
+     */
     public void rewind(Instant time) {
         takeOver(false, Optional.of(time));
     }
@@ -137,8 +166,8 @@ public final class StreamHandle {
     }
 
     /**
-     * Stops the stream, and deletes its offsets and state. Sinks first publish the records that they hold back, which needs a worker. A
-     * new stream of this name reads from the start, and its sinks take that as new.
+     * Stops the stream and deletes its offsets and state. Sinks first publish any buffered records, which requires a
+     * worker. A new stream with the same name reads its sources from the beginning, and sinks treat its output as new.
      */
     public void delete() {
         new Deletion(series).run();

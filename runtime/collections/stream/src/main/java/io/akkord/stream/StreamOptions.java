@@ -11,9 +11,24 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** How a stream is run. Each method gives a changed copy. */
+/**
+ * Configures a stream's parallelism, watermarks, error handling and additional sinks. Options are immutable, and each
+ * method returns a modified copy. Durations must be whole milliseconds.
+ *
+ * <pre>{@code
+ * StreamOptions options = StreamOptions.DEFAULT
+ *     .withParallelism(8)
+ *     .withMaxOutOfOrderness(Duration.ofSeconds(10))
+ *     .skippingPoison()
+ *     .withDeadLetterSink(JsonFiles.in("dead-letters"));
+ * }</pre>
+ */
 public final class StreamOptions {
 
+    /**
+     * Holds the default options: a parallelism of 2, a batch interval of 200 ms, no out-of-orderness, and an idle
+     * timeout of 30 seconds. The stream runs indefinitely, and fails on poison records and data loss.
+     */
     public static final StreamOptions DEFAULT = new StreamOptions(
             Settings.of(new Rules(2, 200, 0, 30_000, 3_600_000, false, false, Optional.empty())), List.of());
 
@@ -31,10 +46,11 @@ public final class StreamOptions {
     }
 
     /**
-     * Sets how many tasks share each step of a micro-batch. The default is 2. If a stream is started again with another
-     * parallelism, it first copies its state into the new partitions.
+     * Sets how many tasks share the reading and the keyed operators of each micro-batch. The default is 2. Each split,
+     * such as a Kafka partition or a file, is read by one task, and a single task writes to the sinks. If an existing
+     * stream is started with a different parallelism, its state is redistributed first.
      *
-     * @throws IllegalArgumentException if the number is not between 1 and 256
+     * @throws IllegalArgumentException if the parallelism is not between 1 and 256
      */
     public StreamOptions withParallelism(int parallelism) {
         if (parallelism < 1 || parallelism > MAX_PARALLELISM) {
@@ -44,41 +60,49 @@ public final class StreamOptions {
         return with(draft -> draft.lanes = parallelism);
     }
 
-    /** This is the earlier name of {@link #withParallelism}. */
+    /** Sets the parallelism. This method is an older name for {@link #withParallelism}. */
     public StreamOptions withLanes(int lanes) {
         return withParallelism(lanes);
     }
 
-    /** Sets how often a batch starts while records arrive. The default is 200 ms. A stream that is behind does not wait. */
+    /**
+     * Sets the interval between micro-batches while records are arriving. The default is 200 ms, and the minimum is 100
+     * ms. A stream with a backlog does not wait for the interval.
+     */
     public StreamOptions every(Duration pause) {
         return with(draft -> draft.everyMillis = Millis.of("the pause", pause, 100));
     }
 
     /**
-     * Sets how far out of order the records of one split may be. The watermark stays this far behind the highest event time of
-     * the slowest split. A record is late only if an earlier record of its split is at least this far beyond the end of its
-     * window. The default is zero.
+     * Sets how far out of order the records within one split, such as a Kafka partition or a file, may arrive. The
+     * default is zero.
+     *
+     * <p>The watermark stays this far behind the highest event time of the slowest split. A record is late if a
+     * preceding record in its split is at least this far past the end of the record's window. A larger value drops
+     * fewer records, but delays results.
      */
     public StreamOptions withMaxOutOfOrderness(Duration allowed) {
         return with(draft -> draft.latenessMillis = Millis.of("the maximum out-of-orderness", allowed, 0));
     }
 
-    /** This is the earlier name of {@link #withMaxOutOfOrderness}. */
+    /** Sets the maximum out-of-orderness. This method is an older name for {@link #withMaxOutOfOrderness}. */
     public StreamOptions withLateness(Duration allowed) {
         return withMaxOutOfOrderness(allowed);
     }
 
     /**
-     * Lets the watermark follow the clock, so that windows close and timers fire in a quiet stream. In a split that has no unread
-     * records, the watermark stays at most this far behind the clock. A record that takes longer to reach its source may be late.
+     * Lets the wall clock advance the watermark, so that windows close and timers fire even when no records arrive. The
+     * watermark of a split without unread records stays at most {@code lag} behind the clock. A record that takes
+     * longer than {@code lag} to reach the source may be late. By default, only records advance the watermark.
      */
     public StreamOptions withMaxWatermarkLag(Duration lag) {
         return with(draft -> draft.maxLagMillis = Millis.of("the maximum watermark lag", lag, 0));
     }
 
     /**
-     * Sets how long the watermark waits, by the clock, for a split without new records. The default is 30 seconds. It always waits
-     * for a split that has unread or blocked records, and for a source that does not answer.
+     * Sets the idle timeout, which is the wall-clock time after which the watermark stops waiting for a split without
+     * new records. The default is 30 seconds. The watermark always waits for splits with unread or blocked records, and
+     * for unreachable sources.
      */
     public StreamOptions withIdleness(Duration silence) {
         return with(draft -> draft.idleMillis = Millis.of("the idleness", silence, 0));
@@ -92,12 +116,15 @@ public final class StreamOptions {
         return with(draft -> draft.aheadMillis = Millis.of("the maximum clock skew", most, 0));
     }
 
-    /** This is the earlier name of {@link #withMaxClockSkew}. */
+    /** Sets the maximum clock skew. This method is an older name for {@link #withMaxClockSkew}. */
     public StreamOptions withAhead(Duration most) {
         return withMaxClockSkew(most);
     }
 
-    /** The stream reads all that is there, closes all windows, and ends for good. This drains a stream, or processes a fixed input. */
+    /**
+     * Makes the stream read all available records, close all windows, and finish permanently. Use this option to
+     * process a fixed input or to drain a running stream. This option replaces {@link #availableNow()}.
+     */
     public StreamOptions untilEnd() {
         return with(draft -> {
             draft.ends = true;
@@ -105,7 +132,10 @@ public final class StreamOptions {
         });
     }
 
-    /** The stream reads all that is there and then pauses. It keeps its open windows and its state for the next start. */
+    /**
+     * Makes the stream read all available records and then pause, keeping its open windows and state for the next
+     * start. Use this option for periodic jobs. This option replaces {@link #untilEnd()}.
+     */
     public StreamOptions availableNow() {
         return with(draft -> {
             draft.ends = false;
@@ -114,23 +144,29 @@ public final class StreamOptions {
     }
 
     /**
-     * The stream continues with its state when a source has lost records, for example to retention. Each loss is logged and counted.
-     * By default the stream fails, and {@link StreamHandle#resumeAcceptingDataLoss} can accept that one loss.
+     * Lets the stream continue with its state whenever a source has lost records, for example through Kafka retention.
+     * Each loss is logged and counted. By default the stream fails, and you can accept the individual loss with
+     * {@link StreamHandle#resumeAcceptingDataLoss}.
      */
     public StreamOptions acceptingDataLoss() {
         return with(draft -> draft.losses = Settings.Losses.ACCEPTED);
     }
 
-    /** Discards the offsets and state of sources and operators that the program no longer has. By default such a start is refused. */
+    /**
+     * Discards the stored offsets and state of sources and operators that are no longer in the program. Without this
+     * option, starting such a program is rejected.
+     */
     public StreamOptions droppingUnusedState() {
         return with(draft -> draft.dropsUnusedState = true);
     }
 
     /**
-     * Writes further records to a sink of their own, as part of the same stream. Sources and keyed operators that they share with
-     * the main output run once. Each sink gets each batch once, but sinks are not written in one transaction.
+     * Adds a sink for another branch of the stream, such as a side output. Sources and keyed operators that several
+     * branches share run only once. Each sink receives each batch once, but no transaction spans the sinks.
      *
-     * @param name identifies the sink across restarts. It has 1 to 20 letters, digits, dashes and underscores
+     * @param name identifies the sink across restarts; 1 to 20 letters, digits, dashes and underscores
+     * @param records the branch to write
+     * @throws IllegalArgumentException if the name is invalid, or if another sink has the same name, ignoring case
      */
     public <T> StreamOptions withSink(String name, RecordStream<T> records, Sink<? super T> sink) {
         Pipeline.Target added = records.target("_" + Names.require("sink", name, MAX_SINK_NAME), sink);
@@ -143,20 +179,25 @@ public final class StreamOptions {
                 settings, Stream.concat(sinks.stream(), Stream.of(added)).toList());
     }
 
-    /** A record that cannot be read, or on which a function throws, is counted and left out. By default the stream fails there. */
+    /**
+     * Makes the stream count and skip poison records instead of failing. A poison record cannot be decoded, makes a
+     * function throw, or has an event time too far in the future. Use {@link #withDeadLetterSink} to keep the skipped
+     * records.
+     */
     public StreamOptions skippingPoison() {
         return with(draft -> draft.skipsPoison = true);
     }
 
     /**
-     * Sends late records to a sink of their own, and also the poison records that {@link #skippingPoison()} skips. Each arrives
-     * as a {@link SetAside}, which says where it came from and why it was left out. By default such records are only counted.
+     * Sets a sink for late records and for the poison records that {@link #skippingPoison()} skips. Each dead letter is
+     * a {@link SetAside} with the record's origin and the reason for dropping it. By default, dropped records are
+     * counted but not kept.
      */
     public StreamOptions withDeadLetterSink(Sink<? super SetAside> sink) {
         return with(draft -> draft.aside = Optional.of(sink));
     }
 
-    /** This is the earlier name of {@link #withDeadLetterSink}. */
+    /** Sets the dead letter sink. This method is an older name for {@link #withDeadLetterSink}. */
     public StreamOptions settingAside(Sink<? super SetAside> sink) {
         return withDeadLetterSink(sink);
     }

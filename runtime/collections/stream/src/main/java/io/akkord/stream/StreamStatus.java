@@ -4,18 +4,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The state of a stream, with the figures of its last completed round. These are about 10 seconds old at most, or 10 minutes while
- * the stream is idle. Counts are since the first start or the last rewind.
+ * Reports the state and metrics of a stream. The metrics are updated about every 10 seconds, or every 10 minutes while
+ * the stream is idle. Counts cover the time since the first start or the last rewind.
  *
- * @param written the records that were given to all sinks together, without dead letters
- * @param late the records that are missing from at least one of their windows, because it had closed
- * @param rate the records read per second
- * @param lag what is available and not read, in the offsets of the sources: records for topics, and bytes for files
- * @param watermark the windows that end by this time have closed
- * @param asOf the time of these figures. If it stands still, a read or write is being retried, and the workers' logs say why
- * @param message why the stream does not run, or what it waits for
+ * @param state whether the stream is running, paused, failed or finished
+ * @param read the number of records read from all sources
+ * @param written the number of records passed to all sinks, excluding dead letters
+ * @param late the number of records that missed at least one window because the window had closed
+ * @param poison the number of poison records that were skipped
+ * @param rate the number of records read per second
+ * @param lag the amount of unread input, in records for Kafka topics and in bytes for text files
+ * @param watermark the event time up to which windows have closed
+ * @param asOf when the metrics were recorded; if this time stops advancing, a read or write is being retried, and the
+ *     worker logs show the cause
+ * @param message why the stream is not running, or what it is waiting for
  * @param stateBytes the size of the keyed state in the checkpoint store
- * @param losses how often a source has reported lost records and the stream has continued, because that was accepted
+ * @param losses the number of data losses that sources reported and the stream accepted
  */
 public record StreamStatus(
         State state,
@@ -31,7 +35,7 @@ public record StreamStatus(
         long stateBytes,
         long losses) {
 
-    /** Makes a status without state and losses. */
+    /** Creates a status in which {@code stateBytes} and {@code losses} are zero. */
     public StreamStatus(
             State state,
             long read,
@@ -46,11 +50,15 @@ public record StreamStatus(
         this(state, read, written, late, poison, rate, lag, watermark, asOf, message, 0, 0);
     }
 
+    /** Lists the lifecycle states of a stream. */
     public enum State {
+        /** The stream is processing records or waiting for input. */
         RUNNING,
-        /** It was paused, or has read all that was {@linkplain StreamOptions#availableNow() available}. */
+        /** The stream was paused, or has completed a run with {@link StreamOptions#availableNow()}. */
         PAUSED,
+        /** The stream stopped because of an error, and can be resumed after the cause is fixed. */
         FAILED,
+        /** The stream has finished permanently after a run with {@link StreamOptions#untilEnd()}. */
         ENDED
     }
 }

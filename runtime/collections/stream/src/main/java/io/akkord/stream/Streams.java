@@ -18,7 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes streams in a session, and finds those that run. Nothing runs before {@link RecordStream#start}. */
+/**
+ * Creates streams from sources, and attaches to existing streams. This class is the entry point of the stream API and
+ * is thread-safe. No record is read until you call {@link RecordStream#start}.
+ *
+ * <p>Methods with a {@code time} function use event time, which each record supplies. Methods that read a source
+ * without such a function use processing time, so the wall clock closes windows and the stream cannot be rewound.
+ *
+ * <pre>{@code
+ * record Order(String customer, Instant time, long cents) {}
+ *
+ * Streams.in(akkord).json(Folder.of("orders"), Order.class, Order::time)
+ *     .filter(order -> order.cents() > 10_000)
+ *     .start("large-orders", JsonFiles.in("large-orders"));
+ * }</pre>
+ */
 public final class Streams {
 
     private final Session session;
@@ -27,47 +41,71 @@ public final class Streams {
         this.session = session;
     }
 
+    /** Returns the entry point for streams that run in the given session. */
     public static Streams in(Session session) {
         return new Streams(session);
     }
 
-    /** Records of text, whose time is that at which they are read. Files are decoded as bags decode them, other sources as UTF-8. */
+    /**
+     * Returns a stream of strings, each timestamped with the time at which it is read. Files are decoded with the same
+     * rules as in bags, and all other sources are decoded as UTF-8.
+     */
     public RecordStream<String> text(Source source) {
         return of(new Head.Read(source, new Decoders.Text(), Optional.empty()));
     }
 
-    /** Records in JSON, as bags read them. */
+    /**
+     * Returns a stream that decodes each source record as JSON, with the same rules as in bags. A record that cannot be
+     * decoded, including a Kafka tombstone, is a poison record. Poison records fail the stream unless
+     * {@link StreamOptions#skippingPoison()} is set.
+     *
+     * @param type the class to decode into, typically a Java record
+     * @param time extracts the event time from a decoded record, and must not return null
+     */
     public <T> RecordStream<T> json(Source source, Class<T> type, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Json(RecordType.of(type)), Optional.of(Untyped.of(time))));
     }
 
-    /** Records in JSON whose time is that at which they are read, so that their windows close by the clock. */
+    /** Returns a stream of decoded JSON records, each timestamped with the time at which it is read. */
     public <T> RecordStream<T> json(Source source, Class<T> type) {
         return of(new Head.Read(source, new Decoders.Json(RecordType.of(type)), Optional.empty()));
     }
 
-    /** As {@link #read}, but the decoder also gets the key, the headers and the timestamp of each record. */
+    /**
+     * Returns a stream whose decoder receives the key, value, headers and timestamp of each source record. Exceptions
+     * from the decoder are handled as described for {@link #read}.
+     *
+     * @param time extracts the event time from a decoded record, and must not return null
+     */
     public <T> RecordStream<T> records(
             Source source, Operation1<SourceRecord, T> decoder, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Whole(Untyped.of(decoder)), Optional.of(Untyped.of(time))));
     }
 
-    /** As {@link #records(Source, Operation1, Operation1)}, for records whose time is that at which they are read. */
+    /**
+     * Returns a stream like {@link #records(Source, Operation1, Operation1)}, but timestamps each record with the time
+     * at which it is read.
+     */
     public <T> RecordStream<T> records(Source source, Operation1<SourceRecord, T> decoder) {
         return of(new Head.Read(source, new Decoders.Whole(Untyped.of(decoder)), Optional.empty()));
     }
 
     /**
-     * Records of any format.
+     * Returns a stream that decodes the value of each source record with a custom decoder. If the decoder throws a
+     * plain {@code IOException}, or fails to access a connection or a file, the batch is retried. Other exceptions mark
+     * the record as a poison record.
      *
-     * @param decoder gets null for a tombstone. If it throws a plain {@code IOException}, or fails on a connection or a file, the
-     *     batch is tried again. Any other exception makes the record poison
+     * @param decoder converts the bytes of a value to a non-null record; receives null for a tombstone
+     * @param time extracts the event time from a decoded record, and must not return null
      */
     public <T> RecordStream<T> read(Source source, Operation1<byte[], T> decoder, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Own(Untyped.of(decoder)), Optional.of(Untyped.of(time))));
     }
 
-    /** A record for each multiple of a length of time from now on, counted from 1970 in UTC. None is left out, also over a pause. */
+    /**
+     * Returns a stream of timestamps at a fixed interval, starting from the present. The timestamps are multiples of
+     * the interval since the Unix epoch. Ticks that fall into a pause are emitted when the stream resumes.
+     */
     public RecordStream<Instant> ticks(Duration every) {
         return read(new Ticks(Millis.of("the time between ticks", every, 1)), Ticks::decode, Narrow::itself);
     }
@@ -76,14 +114,18 @@ public final class Streams {
         return new RecordStream<>(session, List.of(new Branch(head, List.of())));
     }
 
-    /** A stream that any program has started. */
+    /**
+     * Returns a handle for the stream with the given name, which any program may have started. This method does not
+     * check that the stream exists.
+     */
     public StreamHandle attach(String name) {
         return new StreamHandle(session, name);
     }
 
     /**
-     * Publishes a map for {@link RecordStream#lookUp}, in place of the one that has the name. Streams use the whole former map until
-     * they use the whole new one. If the task fails, this throws and the former map stays. Only one caller at a time may replace a table.
+     * Computes a map and publishes it for {@link RecordStream#lookUp}, replacing any map with the same name. Streams
+     * switch atomically from the old map to the new map. If the task fails, this method throws and the old map remains
+     * published. Do not replace the same table from several callers concurrently.
      */
     public void replaceLookupTable(String name, Task<? extends Map<?, ?>> table) {
         LookupTables.replace(session, name, table);

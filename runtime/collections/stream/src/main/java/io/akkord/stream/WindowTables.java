@@ -10,7 +10,9 @@ import io.akkord.table.value.TypeInference;
 import java.util.List;
 import java.util.Objects;
 
-/** A table for each window of a stream. */
+/**
+ * Presents each window of a stream as a table for SQL queries. Obtain an instance from {@link RecordStream#toTable}.
+ */
 public final class WindowTables {
 
     private final Session session;
@@ -26,11 +28,13 @@ public final class WindowTables {
     }
 
     /**
-     * The rows of a query, for each window when the watermark has passed it. Waits until a worker has checked the query.
+     * Returns a stream with the rows that a query produces for each closed window. This method blocks until a worker
+     * has validated the query. If the query later fails on a window, the stream fails.
      *
-     * @param query in DuckDB's dialect, of the table {@code records}, which also has the columns {@code window_start} and {@code window_end}
-     * @param row a record, or the type of the only column
-     * @throws StreamException if the query is wrong, or does not give such rows
+     * @param query a DuckDB query over the table {@code records}, which has the additional columns {@code window_start}
+     *     and {@code window_end}
+     * @param row a record class for the result rows, or the type of the only result column
+     * @throws StreamException if the query is invalid, or if its result does not match the row type
      */
     public <R> RecordStream<R> sql(String query, Class<R> row) {
         WindowQuery<R> rows = WindowQuery.of(columns, query, row);

@@ -1,4 +1,7 @@
-/** Streams: what a program imports. All is immutable, and safe for use by several threads. */
+/**
+ * Provides exactly-once stream processing with event-time windows, joins and keyed state. Start with
+ * {@link io.akkord.stream.Streams}. All public types are immutable and thread-safe.
+ */
 @NullMarked
 package io.akkord.stream;
 

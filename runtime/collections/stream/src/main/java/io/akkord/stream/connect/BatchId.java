@@ -3,14 +3,14 @@ package io.akkord.stream.connect;
 import java.util.Locale;
 
 /**
- * A batch, as a sink knows it.
+ * Identifies a batch, so that a sink can recognize a repeated write.
  *
- * @param series the same for all batches of one stream to one sink, and no others: letters, digits, dashes and underscores
- * @param number ascends, with gaps
+ * @param series identifies the combination of stream and sink; consists of letters, digits, dashes and underscores
+ * @param number increases with each batch of the series, possibly with gaps
  */
 public record BatchId(String series, long number) {
 
-    /** These sort as the batches do. */
+    /** Returns a string that can serve as the batch's idempotency key. The tokens of a series sort in batch order. */
     public String token() {
         return String.format(Locale.ROOT, "%s-%012d", series, number);
     }

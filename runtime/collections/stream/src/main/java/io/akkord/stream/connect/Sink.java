@@ -7,31 +7,53 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/** Where records go. After an {@link java.io.IOException} it is asked again. */
+/**
+ * Writes the results of a stream to an external system, one batch at a time. Implement a sink as a Java record, which
+ * is serialized and sent to the workers. A call that throws an {@link java.io.IOException} is retried, and any other
+ * exception fails the stream.
+ *
+ * @param <T> the type of the records
+ */
 public interface Sink<T> {
 
     /**
-     * Writes all or nothing, and nothing if that batch was written before. The batches before it are written; but a try of a frozen worker
-     * may come at any later time.
+     * Writes a batch atomically, or does nothing if the batch was already written. All earlier batches have been
+     * written when this method is called. However, an old attempt on a stalled worker may resume at any later time, and
+     * must not overwrite newer results.
      *
-     * @param records at least one; they are not to be changed
+     * @param batch identifies the batch, and is the same for every attempt
+     * @param records the records to write; never empty, and must not be modified
      */
     void write(BatchId batch, List<? extends T> records) throws Exception;
 
     /**
-     * Returns the highest number among the written batches of a series, if the sink knows it. A stream asks before it plans new
-     * batches, and so notices that its journal was restored to an earlier moment than the sink.
+     * Returns the highest batch number written for a series, or an empty value if unknown, which is the default. The
+     * stream calls this method before planning new batches, to detect that a restored journal is older than the sink's
+     * content.
      */
     default OptionalLong lastBatch(String series) throws Exception {
         return OptionalLong.empty();
     }
 
-    /** Calls a function with each batch at least once, and with its token, by which the outside can make that once. */
+    /**
+     * Returns a sink that calls a function at least once for each batch that has records. Every attempt for a batch
+     * receives the same token, which the external system can use to discard duplicates.
+     *
+     * <pre>{@code
+     * Sink<String> files = Sink.calling((token, lines) -> Files.write(Path.of(token + ".txt"), lines));
+     * }</pre>
+     *
+     * @param effect receives the batch's token and a copy of its records; the result is ignored
+     */
     static <T> Sink<T> calling(Operation2<String, List<T>, ?> effect) {
         return new Calling<>(Portable.of(effect));
     }
 
-    /** See {@link #calling}. */
+    /**
+     * Implements the sink that {@link #calling} returns.
+     *
+     * @param effect the function to call for each batch
+     */
     record Calling<T>(Portable<Operation2<String, List<T>, ?>> effect) implements Sink<T> {
         @Override
         @SuppressWarnings("unchecked") // a copy has the type of its original

@@ -10,25 +10,34 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source of records. It consists of splits, such as partitions or files, which only grow. A method that throws an
- * {@link IOException} is called again later. Any other exception fails the stream.
+ * Supplies the records of a stream. A source consists of append-only splits, such as Kafka partitions or files. For
+ * each batch, the stream calls {@link #survey(Survey)} to choose offset ranges, records the ranges durably, and calls
+ * {@link #read} to fetch their records.
+ *
+ * <p>Implement a source as a Java record, which is serialized and sent to the workers. A call that throws an
+ * {@link IOException} is retried, and any other exception fails the stream.
  */
 public interface Source {
 
-    /** Takes the records of a range. */
+    /** Receives the records that a source reads from a range. */
     interface Receiver {
-        /** @param bytes is null for a record without a value, such as a tombstone */
+        /**
+         * Accepts a record that consists only of a value.
+         *
+         * @param offset the position of the record in its split
+         * @param bytes the value, or null for a record without a value, such as a tombstone
+         */
         void accept(long offset, byte @Nullable [] bytes) throws Exception;
 
-        /** Takes a record that has a key, headers or a timestamp. */
+        /** Accepts a record that has a key, headers or a timestamp. */
         default void accept(SourceRecord record) throws Exception {
             accept(record.offset(), record.value());
         }
 
         /**
-         * Takes a line of text that may have another encoding than UTF-8.
+         * Accepts a line of text whose encoding may differ from UTF-8.
          *
-         * @param toUtf8 converts the line, if the stream reads it as text or as JSON
+         * @param toUtf8 converts the line to UTF-8 if the stream decodes it as text or JSON
          */
         default void acceptText(long offset, byte[] bytes, UnaryOperator<byte[]> toUtf8) throws Exception {
             accept(offset, bytes);
@@ -40,70 +49,84 @@ public interface Source {
         }
     }
 
-    /** What a stream knows when it asks a source for new records, and what the source can report besides ranges. */
+    /**
+     * Tells a source how far the stream has read, and lets the source report blocked splits, idle splits and lost
+     * records.
+     */
     interface Survey {
-        /** The last range of each known split. A split that is no longer returned stays here for a day. */
+        /**
+         * Returns the last range of each known split, by split name. A split that the source no longer reports remains
+         * in the map for one day.
+         */
         Map<String, Range> last();
 
-        /** Whether the split is known, but was not returned by the last survey that the stream has recorded. */
+        /** Returns whether a known split was absent from the last survey that the stream recorded. */
         boolean isMissing(String split);
 
-        /** Whether the stream ends for good after the records that exist now. */
+        /** Returns whether the stream will finish permanently after reading the records that exist now. */
         boolean isFinal();
 
-        /** The time of this survey. */
+        /** Returns the wall-clock time of this survey. */
         Instant now();
 
-        /** The time without records after which the stream stops waiting for a split. */
+        /** Returns the idle timeout, after which the watermark stops waiting for a split without new records. */
         Duration idleness();
 
         /**
-         * Reports that the split has records that cannot be read yet, for example behind an open transaction. The watermark
-         * waits for such a split, however long it takes.
+         * Reports that a split has records that cannot be read yet, for example because of an open transaction. The
+         * watermark waits for a blocked split without a timeout.
          */
         void blocked(String split);
 
-        /** Reports that no more records are expected in the split. Once it is read, the watermark does not wait for it. */
+        /**
+         * Reports that no more records are expected in a split. The watermark stops waiting for the split once its
+         * existing records have been read.
+         */
         void idle(String split);
 
         /**
-         * Reports that records were lost, or may have been. This fails the stream unless its operator has accepted the loss. If
-         * the method returns, the source continues with the records that remain, and returns ranges with which it will not
-         * report the same loss again.
+         * Reports that records were lost or may have been lost. This method throws and fails the stream unless the user
+         * has accepted the loss. If the method returns, the source must continue with the remaining records, and return
+         * ranges that prevent the same loss from being reported again.
          *
-         * @param description says what is lost and why, and how to get it back if that is possible
+         * @param description explains which records are lost, why, and how to restore them if possible
          */
         void lost(String description);
     }
 
-    /** Identifies the source among others. A stream keeps its offsets under this name. */
+    /** Returns a stable name that identifies this source. The stream stores the source's offsets under this name. */
     String name();
 
     /**
-     * Returns the range to read next for each split that exists now, even if that range is empty. A range begins where the last
-     * one of its split has ended.
+     * Returns the next range to read for every existing split, including empty ranges. Each range must start where the
+     * previous range of its split ended.
      *
-     * @param last the last range of each known split
-     * @param isFinal whether the stream ends for good after the records that exist now
+     * @param last the last range of each known split, by split name
+     * @param isFinal whether the stream will finish permanently after reading the records that exist now
      */
     List<Range> survey(Map<String, Range> last, boolean isFinal) throws IOException;
 
     /**
-     * Does the same as {@link #survey(Map, boolean)}, and can also report blocked splits and lost records. Older splits come
-     * first in the list. The stream may discard the answer and ask again with the same ranges.
+     * Returns the next ranges to read, with older splits first. The default implementation calls
+     * {@link #survey(Map, boolean)}. Override this method to report blocked splits, idle splits or lost records. The
+     * stream may discard the result and repeat the survey from the same position.
      */
     default List<Range> survey(Survey survey) throws IOException {
         return survey(survey.last(), survey.isFinal());
     }
 
-    /** Gives the same records whenever it is called, or throws. */
+    /**
+     * Passes the records of a range to the receiver. Every call for the same range must deliver the same records or
+     * throw, because batches are read again after failures.
+     */
     void read(Range range, Receiver each) throws Exception;
 
     /**
-     * Is called before a rewind, and throws unless a range that was read still exists. By default its first offset is read.
+     * Checks before a rewind that a previously read range still exists, and throws otherwise. The default
+     * implementation reads the first offset of the range.
      *
-     * @param range has the last memo of the split
-     * @param records the number of records that the range had
+     * @param range the range to check, with the latest memo of its split
+     * @param records the number of records that the range originally contained
      */
     default void requireKept(Range range, long records) throws Exception {
         read(
@@ -111,7 +134,7 @@ public interface Source {
                 (offset, bytes) -> {});
     }
 
-    /** The name of a split in messages. */
+    /** Returns the name under which the range's split appears in messages and dead letters. */
     default String describe(Range range) {
         return range.split();
     }

@@ -6,12 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record with all that its source knows about it.
+ * Holds an undecoded record together with the metadata from its source.
  *
- * @param split the partition or file, as {@link Source#describe} names it
- * @param key is null if the record has none
- * @param value is null for a tombstone
- * @param headers are in their original order, and a name may occur several times
+ * @param split the partition or file, as returned by {@link Source#describe}
+ * @param offset the position of the record in its split
+ * @param key the key, or null if the record has no key
+ * @param value the value, or null for a tombstone
+ * @param headers the headers in their original order; a name may occur several times
+ * @param timestamp the timestamp that the source stores for the record, if any
  */
 public record SourceRecord(
         String split,
@@ -21,10 +23,18 @@ public record SourceRecord(
         List<Header> headers,
         Optional<Instant> timestamp) {
 
-    /** A header of a record. */
+    /**
+     * Holds one header of a record.
+     *
+     * @param name the name of the header
+     * @param value the content of the header, which may be null
+     */
     public record Header(String name, byte @Nullable [] value) {}
 
-    /** The value of the last header with this name. */
+    /**
+     * Returns the value of the last header with the given name. The result is empty if the header is missing or its
+     * value is null.
+     */
     public Optional<byte[]> header(String name) {
         return headers.stream()
                 .filter(header -> header.name().equals(name))

@@ -5,42 +5,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A sink that remembers something from batch to batch, or that acts when time passes, as one that rolls files does. The stream
- * calls {@link #write(Context, List)} for every batch, even for an empty one, and records the state that it returns.
+ * Extends a sink with state between batches and with time-based actions, such as rolling files. The stream calls
+ * {@link #write(Context, List)} for every batch, including empty batches, and durably records the returned state.
  *
- * <p>{@link #write(BatchId, List)} is only called by streams that still have the format of cluster version 2.
+ * <p>Only streams that still use the format of cluster version 2 call {@link #write(BatchId, List)}.
+ *
+ * @param <T> the type of the records
  */
 public interface StatefulSink<T> extends Sink<T> {
 
     /**
-     * What the sink knows about a batch. It is the same in each attempt.
+     * Describes the batch to write. Every attempt for a batch receives the same context.
      *
-     * @param time when the batch was planned, which was before the first attempt to write it
-     * @param watermark once this batch is written, only records that are out of order can have an earlier event time. It is
-     *     {@link Instant#MAX} when the stream ends for good
-     * @param isLast whether the stream stops after this batch, so that the sink must publish all that it has held back
-     * @param memo what the sink has returned for the previous batch, or the empty string
+     * @param batch identifies the batch
+     * @param time when the batch was planned, which precedes the first attempt to write it
+     * @param watermark the event time before which only out-of-order records can still follow; {@link Instant#MAX} when
+     *     the stream finishes permanently
+     * @param isLast whether the stream stops after this batch, in which case the sink must publish all buffered records
+     * @param memo the memo that the sink returned for the previous batch, or an empty string
      */
     record Context(BatchId batch, Instant time, Optional<Instant> watermark, boolean isLast, String memo) {}
 
     /**
-     * What the stream records for the sink.
+     * Holds the state that the stream records for a sink after a batch.
      *
-     * @param memo is written to the journal with each batch, so it should be short
-     * @param flushAt is present while the sink holds records back. There will be a batch at that time, even if no record arrives
-     * @param awaitedWatermark there will be a batch when the watermark reaches this time, even if no record arrives
+     * @param memo a string for the next call; keep it short, because it is written to the journal with every batch
+     * @param flushAt a wall-clock time at which the sink is called even without new records; present while the sink
+     *     buffers records
+     * @param awaitedWatermark a watermark at which the sink is called even without new records
      */
     record State(String memo, Optional<Instant> flushAt, Optional<Instant> awaitedWatermark) {}
 
-    /** Identifies the destination. A memo is only given to a sink of the same name. */
+    /** Returns a stable name for the destination. A stored memo is passed only to a sink with the same name. */
     String name();
 
     /**
-     * Writes a batch unless it was written before. Only the batch after the last recorded one can be repeated, but an attempt on
-     * a frozen worker may continue at any later time. If the stream was started with changed code in between, a repeated batch may
-     * have other records.
+     * Writes a batch unless it was already written, and returns the sink's new state. The stream repeats only the batch
+     * after the last recorded batch, but an old attempt on a stalled worker may resume at any later time. A repeated
+     * batch may contain different records if changed code was deployed between the attempts.
      *
-     * @param records must not be changed
+     * @param records the records to write; may be empty, and must not be modified
      */
     State write(Context context, List<? extends T> records) throws Exception;
 }

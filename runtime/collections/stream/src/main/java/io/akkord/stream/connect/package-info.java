@@ -1,4 +1,7 @@
-/** What sources and sinks implement. They are values that travel with a stream; any thread of a worker calls them. */
+/**
+ * Defines the interfaces for custom sources and sinks. Implementations are serialized with the stream's program, and
+ * may be called from any thread of a worker.
+ */
 @NullMarked
 package io.akkord.stream.connect;
 

@@ -11,15 +11,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A source whose records are the lines of the files in a folder and its subfolders, older files first. Local files may grow, and may be
- * rotated and compressed. Blank lines are skipped.
+ * Reads the lines of the files in a directory and its subdirectories as a stream source, starting with the oldest
+ * files. Local files may grow, and may be rotated and compressed. Blank lines are skipped.
  *
- * @param path a folder that all workers have, or the URL of one in a bucket
- * @param glob see {@link #matching}
- * @param batchBytes of all files in one batch, about
+ * <pre>{@code
+ * RecordStream<String> lines = Streams.in(akkord).text(Folder.of("logs").matching("app.log*"));
+ * }</pre>
+ *
+ * @param path a directory that all workers share, or the URL of a directory in a bucket
+ * @param glob the pattern that selects files, as described for {@link #matching}
+ * @param batchBytes the approximate maximum number of bytes per batch, across all files
  */
 public record Folder(String path, String glob, long batchBytes) implements Source {
 
+    /** Creates a source, rejecting web URLs and batch sizes below one byte. */
     public Folder {
         if (Storage.isUrl(path) && Location.of(path).isWeb()) {
             throw new IllegalArgumentException("the folder is " + Redaction.address(path)
@@ -30,19 +35,24 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
         }
     }
 
-    /** All files but hidden ones, 8 MiB at a time. */
+    /**
+     * Returns a source for all non-hidden files in a directory, with batches of about 8 MiB. The workers must allow the
+     * path in {@code akkord.files.allow}.
+     */
     public static Folder of(String path) {
         return new Folder(Storage.absolute(path), "*", 8 << 20);
     }
 
     /**
-     * Selects files by a glob, which must also match the names that rotation gives them. A glob without a slash is matched against the
-     * file name at any depth. One with a slash is matched against the path within the folder, so that a leading slash excludes subfolders.
+     * Returns a copy that reads only files that match a glob. The glob must also match the names of rotated files. A
+     * glob without a slash is matched against file names at any depth. A glob with a slash is matched against the
+     * relative path, so a leading slash excludes subdirectories.
      */
     public Folder matching(String names) {
         return new Folder(path, names, batchBytes);
     }
 
+    /** Returns a copy that reads up to approximately the given number of bytes per batch. The default is 8 MiB. */
     public Folder withBatchBytes(long bytes) {
         return new Folder(path, glob, bytes);
     }

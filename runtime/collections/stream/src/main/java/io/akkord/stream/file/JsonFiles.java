@@ -12,19 +12,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A sink that writes each batch as a file of JSON Lines, which is there whole or not at all. */
+/**
+ * Writes each non-empty batch of a stream exactly once, as a JSON Lines file that appears atomically. Use
+ * {@link #rolling} to produce fewer, larger files.
+ *
+ * @param folder the path or URL of the output directory
+ */
 public record JsonFiles(String folder) implements Sink<Object>, FileSink {
 
-    /** @param folder a path or URL that the workers may write */
+    /**
+     * Returns a sink that writes to the given directory.
+     *
+     * @param folder a path or URL that the workers allow in {@code akkord.files.allow}
+     */
     public static JsonFiles in(String folder) {
         return new JsonFiles(Storage.absolute(folder));
     }
 
     /**
-     * Collects the records of many batches in one file, and allows partitions.
+     * Returns a sink that combines many batches in each file and supports partitioned directories.
      *
-     * @param fileBytes a file is published when its records have this size as JSON
-     * @param interval a record is published after this time at the latest
+     * @param fileBytes the size in bytes at which a file is published
+     * @param interval the maximum time for which a record stays unpublished; zero publishes every batch
      */
     public RollingFiles<Object> rolling(long fileBytes, Duration interval) {
         return new RollingFiles<>(

@@ -17,13 +17,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A sink whose files roll by size and time, and may be partitioned into folders. Get one from {@code rolling} of {@link JsonFiles} or
- * {@code ParquetFiles}. A file appears whole and never changes. Until then, its records are stored in the subfolder {@code .akkord-pending}.
+ * Writes a stream to files that roll over by size and time, optionally partitioned into directories. Obtain an instance
+ * from {@link JsonFiles#rolling} or {@code ParquetFiles.rolling}.
+ *
+ * <p>Each file appears atomically and never changes. Unpublished records are stored durably in the subdirectory
+ * {@code .akkord-pending}, which must not be deleted while the stream exists.
+ *
+ * @param <T> the type of the records
+ * @param folder the path or URL of the output directory
+ * @param format the format of the published files
+ * @param fileBytes the size at which a file is published, measured as JSON
+ * @param intervalMillis the maximum time for which a record stays unpublished
+ * @param partitioning the assignment of records to subdirectories
  */
 public record RollingFiles<T>(
         String folder, FileFormat format, long fileBytes, long intervalMillis, Partitioning partitioning)
         implements StatefulSink<T>, FileSink {
 
+    /** Creates a sink, checking that the file size is positive and the interval is between zero and 365 days. */
     public RollingFiles {
         if (fileBytes < 1
                 || intervalMillis < 0
@@ -33,16 +44,21 @@ public record RollingFiles<T>(
         }
     }
 
-    /** Adds a level of folders named {@code column=value}, below those for the time. The value may be null or an {@code Optional}. */
+    /**
+     * Returns a copy with an additional level of {@code column=value} directories, below any time directories.
+     *
+     * @param value extracts the partition value, which may be null or an {@code Optional}
+     */
     public <U extends T> RollingFiles<U> partitionedBy(String column, Operation1<U, ?> value) {
         return new RollingFiles<>(folder, format, fileBytes, intervalMillis, partitioning.by(column, value));
     }
 
     /**
-     * Partitions by a time in UTC, into folders such as {@code dt=2020-03-01/hour=09/minute=30}. When the watermark reaches the end of
-     * such a folder, its records are published, and it gets an empty file {@code _SUCCESS}.
+     * Returns a copy that partitions records by UTC time, into directories such as
+     * {@code dt=2020-03-01/hour=09/minute=30}. When the watermark reaches the end of a partition, the sink publishes
+     * the partition's records and adds an empty {@code _SUCCESS} file.
      *
-     * @param time should give the event time of the record
+     * @param time extracts the partition time, which should be the record's event time
      * @param unit {@code DAYS}, {@code HOURS} or {@code MINUTES}
      */
     public <U extends T> RollingFiles<U> partitionedByTime(Operation1<U, Instant> time, ChronoUnit unit) {
@@ -59,7 +75,7 @@ public record RollingFiles<T>(
         return writer(context.batch()).write(context, records);
     }
 
-    /** Publishes the batch at once, because this caller does not come back when time passes. */
+    /** Publishes a batch immediately, because callers of this method do not trigger time-based flushes. */
     @Override
     public void write(BatchId batch, List<? extends T> records) throws Exception {
         RollingWriter writer = writer(batch);

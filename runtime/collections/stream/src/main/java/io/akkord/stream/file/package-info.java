@@ -1,4 +1,7 @@
-/** Folders as sources and sinks; for any thread. */
+/**
+ * Provides stream sources and sinks for text and JSON files in directories and buckets. The public types are
+ * thread-safe.
+ */
 @NullMarked
 package io.akkord.stream.file;
 

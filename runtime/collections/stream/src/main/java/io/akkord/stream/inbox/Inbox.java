@@ -22,8 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder that takes records from a program, by HTTP or by TCP, and keeps them for streams, which read it as {@link Segments}. One
- * process at a time has it open; streams go on without. Safe for use by several threads.
+ * Stores records from a program, HTTP requests or TCP connections in a directory, so that streams can reread them after
+ * a failure. Streams read the directory through {@link Segments}, even while the inbox is closed.
+ *
+ * <p>Only one process can have an inbox open at a time. This class is thread-safe.
+ *
+ * <pre>{@code
+ * try (Inbox inbox = Inbox.open(Path.of("inbox"))) {
+ *   inbox.append(List.of("door opened", "door closed"));
+ *   Streams.in(akkord).text(inbox.source()).start("events", JsonFiles.in("events"));
+ * }
+ * }</pre>
  */
 public final class Inbox implements Closeable {
 
@@ -48,12 +57,18 @@ public final class Inbox implements Closeable {
         this.segmentBytes = segmentBytes;
     }
 
-    /** As {@link #open(Path, Duration)}, for a week. */
+    /** Opens or creates an inbox that retains records for one week. See {@link #open(Path, Duration)}. */
     public static Inbox open(Path folder) throws IOException {
         return open(folder, Duration.ofDays(7));
     }
 
-    /** @param keep older records are deleted, 64 MiB at a time; a stream that still needs them fails */
+    /**
+     * Opens or creates an inbox with the given retention time. Expired records are deleted in segments of 64 MiB, and a
+     * stream that still needs deleted records fails.
+     *
+     * @param keep the minimum time for which records are retained
+     * @throws StreamException if the inbox is already open
+     */
     public static Inbox open(Path folder, Duration keep) throws IOException {
         return open(folder, keep, SEGMENT_BYTES);
     }
@@ -101,17 +116,23 @@ public final class Inbox implements Closeable {
         return next;
     }
 
-    /** What a stream reads it by. */
+    /** Returns the source through which a stream reads this inbox. */
     public Segments source() {
         return Segments.in(folder.toString());
     }
 
-    /** Appends all or none, and returns when they are on the disk. Bytes stay as they are, strings are UTF-8, and all else is JSON. */
+    /**
+     * Appends records atomically, and blocks until they are on disk. Byte arrays are stored unchanged, strings as
+     * UTF-8, and all other objects as JSON.
+     */
     public void append(List<?> records) throws IOException {
         write(records, true);
     }
 
-    /** Appends each as it comes, as {@link #append} does, and returns when the last one is on the disk. */
+    /**
+     * Appends an iterator's records one at a time, and blocks until the last record is on disk. Records are encoded as
+     * in {@link #append}, but the call is not atomic.
+     */
     public void appendAll(Iterator<?> records) throws IOException {
         while (records.hasNext()) {
             write(List.of(records.next()), false);
@@ -172,16 +193,25 @@ public final class Inbox implements Closeable {
     }
 
     /**
-     * Takes each line of a POST as a record, or the whole of one that is {@code application/json}, and answers 204 when they are on the disk.
+     * Starts an HTTP server that appends each line of a POST body as a record. An {@code application/json} body is
+     * appended as a single record. The server responds with status 204 once the records are on disk. It listens on the
+     * loopback interface without authentication, so every user of this machine can send records.
      *
-     * @param port on loopback, open to all users of this machine; 0 for any
-     * @return the port
+     * @param port the port to listen on, or 0 for any free port
+     * @return the port on which the server listens
      */
     public int listenHttp(int port) throws IOException {
         return keep(new HttpPort(this::append, port)).port();
     }
 
-    /** As {@link #listenHttp}, for lines by TCP. When a sender has shut its side, the connection is closed once they are on the disk. */
+    /**
+     * Starts a TCP server that appends each received line as a record. After a sender shuts down its output, the server
+     * closes the connection once the records are on disk. The server listens on the loopback interface without
+     * authentication.
+     *
+     * @param port the port to listen on, or 0 for any free port
+     * @return the port on which the server listens
+     */
     public int listenTcp(int port) throws IOException {
         return keep(new TcpPort(this::append, port)).port();
     }
@@ -191,7 +221,7 @@ public final class Inbox implements Closeable {
         return port;
     }
 
-    /** With its ports. */
+    /** Closes the inbox and stops its HTTP and TCP servers. The stored records remain available to streams. */
     @Override
     public synchronized void close() throws IOException {
         try (RandomAccessFile last = file) {

@@ -14,13 +14,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The records of an {@link Inbox} as a source, in their order; offsets are bytes. For any thread. */
+/**
+ * Reads the records of an {@link Inbox} as a stream source, in the order in which they were appended. Offsets are
+ * measured in bytes. This class is thread-safe.
+ *
+ * @param folder the directory of the inbox
+ */
 public record Segments(String folder) implements Source {
 
     private static final String SPLIT = "inbox";
     private static final long BATCH_BYTES = 8 << 20;
 
-    /** @param folder a path that the workers have, and may read */
+    /**
+     * Returns a source for the inbox in the given directory.
+     *
+     * @param folder a directory that all workers share and allow in {@code akkord.files.allow}
+     */
     public static Segments in(String folder) {
         return new Segments(Storage.absolute(folder));
     }
@@ -40,7 +49,10 @@ public record Segments(String folder) implements Source {
         return survey(new UntimedSurvey(last, isFinal));
     }
 
-    /** After a loss, a new split with a longer name continues with the records that remain. */
+    /**
+     * Returns the next range of the inbox. After an accepted data loss, the remaining records are reported as a new
+     * split.
+     */
     @Override
     public List<Range> survey(Survey survey) throws IOException {
         List<Segment> segments = segments();

@@ -1,4 +1,4 @@
-/** What cannot be read twice, such as a socket or an iterator, is first appended to files. */
+/** Provides a durable inbox for stream input that cannot be read twice, such as sockets and iterators. */
 @NullMarked
 package io.akkord.stream.inbox;
 

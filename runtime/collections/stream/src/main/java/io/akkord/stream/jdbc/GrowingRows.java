@@ -11,10 +11,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A source of the rows that are added to a query: see {@link Jdbc#rows}. */
+/**
+ * Polls a database query for new rows, as a stream source. Obtain an instance from {@link Jdbc#rows}.
+ *
+ * @param name the name under which the stream stores its position
+ * @param database the database to poll
+ * @param query the query that selects the rows
+ * @param column the integer or timestamp column that increases with each new row
+ * @param settlingMillis the settling time, as described for {@link #withSettling}
+ * @param batchRows the limit on the number of rows per batch
+ */
 public record GrowingRows(String name, Jdbc database, String query, String column, long settlingMillis, int batchRows)
         implements Source {
 
+    /** Creates a source, checking that the settling time is not negative and the batch size is positive. */
     public GrowingRows {
         if (settlingMillis < 0 || batchRows < 1) {
             throw new IllegalArgumentException("rows settle for " + settlingMillis + " ms, and a batch has " + batchRows
@@ -23,25 +33,32 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
     }
 
     /**
-     * Sets how long a row waits for rows with lower values, unless its number follows the last one. The default is 10 s. After that time it
-     * still waits for the open transactions that the database shows. A row that arrives even later fails the stream.
+     * Sets how long a row waits for rows with lower values to be committed. The default is 10 seconds. A row whose
+     * number directly follows the last number read does not wait. After the settling time, a row also waits for open
+     * transactions that the database reports. A row that appears after the stream has passed its value fails the
+     * stream.
      */
     public GrowingRows withSettling(Duration longest) {
         return new GrowingRows(name, database, query, column, longest.toMillis(), batchRows);
     }
 
+    /** Returns a copy with the given limit on the number of rows per batch. The default is 100,000. */
     public GrowingRows withBatchRows(int rows) {
         return new GrowingRows(name, database, query, column, settlingMillis, rows);
     }
 
-    /** A stream goes on only with rows of the same name, which is by default the query and its column. The database may move. */
+    /**
+     * Returns a copy with a fixed name, so that the stream keeps its position when the query changes. The default name
+     * consists of the query and the column. The name does not include the database URL, so the database can move.
+     */
     public GrowingRows named(String other) {
         return new GrowingRows(other, database, query, column, settlingMillis, batchRows);
     }
 
     /**
-     * Reads the {@code TIMESTAMP} columns of MariaDB and MySQL as instants. Without this, they are local times in the zone of the session.
-     * Call it after the other options.
+     * Returns a source that reads MariaDB and MySQL {@code TIMESTAMP} columns as instants. By default, these columns
+     * are read as local times in the time zone of the database session. Call this method after setting the other
+     * options.
      */
     public Source withInstants() {
         return new RowsWithInstants(this);

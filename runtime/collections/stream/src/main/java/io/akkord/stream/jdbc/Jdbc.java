@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** A database that the workers may reach, as for {@code Tables.jdbc}. */
+/**
+ * Creates stream sources and sinks for a relational database. The workers need the JDBC driver, and must allow the URL
+ * in {@code akkord.files.allow}.
+ *
+ * @param database the URL and login options of the database
+ */
 public record Jdbc(Database database) {
 
     private static final String NAME = "(?:[\\p{L}_][\\p{L}\\d_$]*|\"[^\"]+\"|`[^`]+`)";
@@ -28,15 +33,20 @@ public record Jdbc(Database database) {
         T with(Connection connection) throws SQLException, IOException;
     }
 
-    /** @param login the user, and where the password is */
+    /**
+     * Returns a connector for the database at a JDBC URL, without opening a connection.
+     *
+     * @param login the user name, and the location of the password on the workers
+     */
     public static Jdbc at(String url, JdbcOptions login) {
         return new Jdbc(GivenOptions.read(login.given(), given -> Database.of(url, given)));
     }
 
     /**
-     * The rows of a query to which rows are only added, each as an object of JSON with the names of its columns.
+     * Returns a source that polls a query for new rows. Each row is delivered as a JSON object whose fields are named
+     * after the columns. Updates and deletions are not read, so the query should select only columns that never change.
      *
-     * @param column grows with each row: a unique whole number, or a timestamp. It should have an index
+     * @param column a unique integer or a timestamp that increases with each new row; should be indexed
      */
     public GrowingRows rows(String query, String column) {
         return new GrowingRows(
@@ -49,9 +59,16 @@ public record Jdbc(Database database) {
     }
 
     /**
-     * Writes each record as a row, in place of the one that has its key. Components are matched with columns whatever their case and
-     * underscores, and values are converted to the types of their columns. An instant is written in UTC into a column without a zone.
-     * The number of each batch goes with it into the table {@code akkord_batches}, which is made if it is missing.
+     * Returns a sink that inserts each record as a row, or updates the existing row with the same key. Record
+     * components are matched to columns by name, ignoring case and underscores, and values are converted to the column
+     * types. An instant is written to a column without a time zone as UTC.
+     *
+     * <p>Each batch is written exactly once. Its transaction also stores the batch number in the table
+     * {@code akkord_batches}, which is created if necessary.
+     *
+     * @param table the name of an existing table
+     * @param key the first key column
+     * @param moreOfKey the remaining columns of a composite key
      */
     public Sink<Record> upsert(String table, String key, String... moreOfKey) {
         return new Upsert(

@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** See {@link GrowingRows#withInstants}. */
+/**
+ * Implements the source that {@link GrowingRows#withInstants} returns.
+ *
+ * @param rows the underlying source
+ */
 public record RowsWithInstants(GrowingRows rows) implements Source {
 
     @Override

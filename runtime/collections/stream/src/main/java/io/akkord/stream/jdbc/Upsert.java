@@ -10,7 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** See {@link Jdbc#upsert}. A batch first takes its stream's row of numbers, so a frozen worker cannot put old values over new ones. */
+/**
+ * Implements the sink that {@link Jdbc#upsert} returns. Each transaction first advances the stream's row in
+ * {@code akkord_batches}, which prevents a stalled worker from overwriting newer values.
+ *
+ * @param database the database to write to
+ * @param table the name of the target table
+ * @param key the key columns
+ */
 public record Upsert(Jdbc database, String table, List<String> key) implements Sink<Record>, StatefulSink<Record> {
 
     private static final String BATCHES = "akkord_batches";
@@ -22,7 +29,10 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
         return table + " by " + key + " at " + database.database();
     }
 
-    /** The first batch checks the login, the table and the key, even if it has no records. */
+    /**
+     * Writes a batch in one transaction. The first batch validates the login, the table and the key, even if the batch
+     * is empty.
+     */
     @Override
     public State write(Context context, List<? extends Record> records) throws IOException {
         if (!records.isEmpty()) {

@@ -1,4 +1,7 @@
-/** Databases as sources and sinks; needs {@code akkord-table}, and the driver on the workers. For any thread. */
+/**
+ * Provides thread-safe stream sources and sinks for relational databases. The workers need {@code akkord-table} and the
+ * JDBC driver.
+ */
 @NullMarked
 package io.akkord.stream.jdbc;
 

@@ -30,9 +30,11 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a worker reaches Kafka. Settings are in a file of the workers, since all that travels is in the journal.
+ * Describes how workers connect to a Kafka cluster. Client properties are read from a file on the workers, which keeps
+ * credentials out of the journal.
  *
- * @param servers as {@code bootstrap.servers}
+ * @param servers the broker addresses, in the format of {@code bootstrap.servers}
+ * @param settingsFile the path of a file with Kafka client properties, if any
  */
 public record Brokers(String servers, Optional<String> settingsFile) {
 

@@ -14,22 +14,43 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Kafka topic. As a source, it reads the committed records of all partitions, starting with the earliest. It joins no
- * consumer group, because the journal has the offsets.
+ * Represents a Kafka topic that a stream reads from or writes to. The program needs the {@code kafka-clients}
+ * dependency, and the topic must exist.
  *
- * @param batchRecords of all partitions in one batch, at most
+ * <p>As a source, a topic delivers the committed records of all partitions, starting at the earliest offsets. The
+ * stream stores its offsets in the journal and does not join a consumer group. To write to the topic, create a sink
+ * with {@link #json} or {@link #records}.
+ *
+ * <pre>{@code
+ * record Order(String customer, Instant time, long cents) {}
+ *
+ * Streams.in(akkord).json(Topic.of("localhost:9092", "orders"), Order.class, Order::time)
+ *     .filter(order -> order.cents() > 10_000)
+ *     .start("large-orders", Topic.of("localhost:9092", "large").json(Order::customer));
+ * }</pre>
+ *
+ * @param brokers the Kafka cluster
+ * @param topic the name of the topic
+ * @param batchRecords the maximum number of records per batch, across all partitions
  */
 public record Topic(Brokers brokers, String topic, int batchRecords) implements Source {
 
     private static final long BATCH_BYTES = 16 << 20;
 
+    /** Creates a topic reference, checking that the batch size is positive. */
     public Topic {
         if (batchRecords < 1) {
             throw new IllegalArgumentException("a batch has " + batchRecords + " records; give at least 1");
         }
     }
 
-    /** @param servers as {@code host:9092}; the workers have to allow {@code kafka:} and these */
+    /**
+     * Returns a reference to a topic, without contacting Kafka. The workers must list {@code kafka:} followed by the
+     * exact server string in {@code akkord.files.allow}.
+     *
+     * @param servers the bootstrap servers, such as {@code host:9092}
+     * @throws IllegalArgumentException if the server string contains credentials
+     */
     public static Topic of(String servers, String topic) {
         if (servers.contains("@") || Redaction.hasPassword(servers)) {
             throw new IllegalArgumentException(
@@ -39,41 +60,59 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
         return new Topic(new Brokers(servers, Optional.empty()), topic, 100_000);
     }
 
-    /** @param file of the workers, with properties for Kafka's clients, as for TLS and SASL */
+    /**
+     * Returns a copy that reads Kafka client properties, such as those for TLS and SASL, from a file.
+     *
+     * @param file the path of a properties file that exists on every worker
+     */
     public Topic withSettings(String file) {
         return new Topic(new Brokers(brokers.servers(), Optional.of(Storage.absolute(file))), topic, batchRecords);
     }
 
+    /** Returns a copy that reads at most the given number of records per batch. The default is 100,000. */
     public Topic withBatchRecords(int records) {
         return new Topic(brokers, topic, records);
     }
 
-    /** See {@link TopicSource#withBatchBytes}. */
+    /** Returns a source with a limit on the bytes per batch. See {@link TopicSource#withBatchBytes}. */
     public TopicSource withBatchBytes(long bytes) {
         return source().withBatchBytes(bytes);
     }
 
-    /** See {@link TopicSource#startingAtLatest}. */
+    /** Returns a source that skips the existing records. See {@link TopicSource#startingAtLatest}. */
     public TopicSource startingAtLatest() {
         return source().startingAtLatest();
     }
 
-    /** See {@link TopicSource#startingAt}. */
+    /** Returns a source that starts at a Kafka timestamp. See {@link TopicSource#startingAt}. */
     public TopicSource startingAt(Instant time) {
         return source().startingAt(time);
     }
 
-    /** Writes records with any key, value, headers and timestamp, in transactions as {@link #json} does. */
+    /**
+     * Returns a sink that writes records with any key, value, headers and timestamp. The sink uses transactions as
+     * described for {@link #json}.
+     *
+     * @param encoder converts a stream record to a Kafka record, and must not return null
+     */
     public <T> Sink<T> records(Operation1<? super T, TopicRecord> encoder) {
         return new TopicRecordSink<>(brokers, topic, Portable.of(encoder));
     }
 
-    /** Writes records as JSON, each batch in a transaction; readers need {@code isolation.level=read_committed}. */
+    /**
+     * Returns a sink that writes each record as JSON. Each batch is one Kafka transaction, so consumers with
+     * {@code isolation.level=read_committed} see each record exactly once.
+     *
+     * @param key returns the Kafka key of a record, or null for no key
+     */
     public <T> Sink<T> json(Operation1<? super T, String> key) {
         return new TopicSink<>(brokers, topic, Portable.of(key));
     }
 
-    /** Brokers may be given other addresses. */
+    /**
+     * Returns the source's name. The name does not include the broker addresses, so a stream keeps its offsets when
+     * those addresses change.
+     */
     @Override
     public String name() {
         return "topic " + topic;

@@ -8,11 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record to write to a topic.
+ * Holds a record to be written to a Kafka topic.
  *
- * @param key is null if the record has none
- * @param value is null for a tombstone
- * @param timestamp is kept by Kafka in milliseconds. If it is empty, the record gets the time at which it is written
+ * @param key the key, or null for no key
+ * @param value the value, or null for a tombstone
+ * @param headers the headers, in order
+ * @param timestamp the timestamp, which Kafka stores in milliseconds; if empty, the time of writing is used
  */
 public record TopicRecord(
         byte @Nullable [] key,
@@ -20,17 +21,19 @@ public record TopicRecord(
         List<SourceRecord.Header> headers,
         Optional<Instant> timestamp) {
 
+    /** Returns a record without headers or a timestamp. The key and the value may be null. */
     public static TopicRecord of(byte @Nullable [] key, byte @Nullable [] value) {
         return new TopicRecord(key, value, List.of(), Optional.empty());
     }
 
-    /** Adds a header after the existing ones, even if one of them has the same name. */
+    /** Returns a copy with an additional header at the end. Existing headers with the same name are kept. */
     public TopicRecord withHeader(String name, byte @Nullable [] content) {
         List<SourceRecord.Header> all = new ArrayList<>(headers);
         all.add(new SourceRecord.Header(name, content));
         return new TopicRecord(key, value, List.copyOf(all), timestamp);
     }
 
+    /** Returns a copy with the given Kafka timestamp. */
     public TopicRecord withTimestamp(Instant time) {
         return new TopicRecord(key, value, headers, Optional.of(time));
     }

@@ -11,7 +11,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Writes records as JSON with a text key. See {@link Topic#json}. */
+/**
+ * Writes records to Kafka as JSON with string keys. Obtain an instance from {@link Topic#json}.
+ *
+ * @param <T> the type of the records
+ * @param brokers the Kafka cluster
+ * @param topic the name of the topic
+ * @param key returns the Kafka key of a record
+ */
 public record TopicSink<T>(Brokers brokers, String topic, Portable<Operation1<? super T, String>> key)
         implements Sink<T>, StatefulSink<T> {
 

@@ -10,32 +10,45 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A topic as a source, with a start position and a limit for the bytes of a batch. The methods of {@link Topic} create it.
+ * Reads a Kafka topic with a start position and a limit on the bytes per batch. Obtain an instance from the methods of
+ * {@link Topic}. The start position applies only the first time that a stream reads the topic, and partitions that are
+ * added later are read from their beginning.
  *
- * @param start is {@link Instant#MIN} for the earliest offsets and {@link Instant#MAX} for the latest. It only applies when a
- *     stream sees the topic for the first time, so partitions that are added later are read completely
+ * @param topic the topic to read
+ * @param batchBytes the uncompressed size at which a batch is complete
+ * @param start the timestamp to start at, {@link Instant#MIN} for the earliest offsets, or {@link Instant#MAX} for the
+ *     latest offsets
  */
 public record TopicSource(Topic topic, long batchBytes, Instant start) implements Source {
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
+    /** Creates a source, checking that the batch size is positive. */
     public TopicSource {
         if (batchBytes < 1) {
             throw new IllegalArgumentException("a batch has " + batchBytes + " bytes; give at least 1");
         }
     }
 
-    /** Ends a batch when its uncompressed keys, values and headers have reached this size. The default is 16 MiB. */
+    /**
+     * Returns a copy that completes a batch when the uncompressed keys, values and headers reach the given size. The
+     * default is 16 MiB.
+     */
     public TopicSource withBatchBytes(long bytes) {
         return new TopicSource(topic, bytes, start);
     }
 
-    /** Skips the records that exist when the stream plans its first batch. */
+    /** Returns a copy that skips the records that exist when the stream plans its first batch. */
     public TopicSource startingAtLatest() {
         return new TopicSource(topic, batchBytes, Instant.MAX);
     }
 
-    /** Starts each partition at its first record with this timestamp or a later one, or at its end if there is none. */
+    /**
+     * Returns a copy that starts each partition at its first record with a timestamp at or after the given time. A
+     * partition without such a record starts at its end.
+     *
+     * @throws IllegalArgumentException if the time is more than a minute in the future
+     */
     public TopicSource startingAt(Instant time) {
         if (time.isAfter(Instant.now().plus(CLOCK_SKEW))) {
             throw new IllegalArgumentException(

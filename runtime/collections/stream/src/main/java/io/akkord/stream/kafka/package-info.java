@@ -1,6 +1,6 @@
 /**
- * Kafka topics as sources and sinks, and schema registries. Topics need {@code kafka-clients}. The public types are safe for
- * use by any thread.
+ * Provides stream sources and sinks for Kafka topics, and access to schema registries. Topics require the
+ * {@code kafka-clients} dependency. The public types are thread-safe.
  */
 @NullMarked
 package io.akkord.stream.kafka;

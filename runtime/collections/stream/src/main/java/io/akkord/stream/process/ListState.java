@@ -2,13 +2,19 @@ package io.akkord.stream.process;
 
 import java.util.List;
 
-/** A list for the current key. Adding to it does not read what it already holds. */
+/**
+ * Stores a list for the current key of a process function.
+ *
+ * @param <V> the type of the elements
+ */
 public interface ListState<V> {
 
+    /** Appends a non-null element without reading the existing elements. */
     void add(V value);
 
     /** Reads all elements into memory, in the order in which they were added. */
     List<V> get();
 
+    /** Removes all elements for the current key. */
     void clear();
 }

@@ -3,14 +3,40 @@ package io.akkord.stream.process;
 import java.time.Instant;
 
 /**
- * The state, timers and outputs of the current key. State stays until the function removes it. Values are copied when they are
- * stored and when they are read, so a changed object has to be stored again. No value may be null.
+ * Gives a process function access to the state, timers and outputs of the current key. A context is valid only during
+ * the call that receives it.
+ *
+ * <p>State remains until the function removes it. Values are copied when they are stored and read, so you must store an
+ * object again after modifying it. Values must not be null.
+ *
+ * <p>This example emits the ID of each device that has been silent for a minute:
+ *
+ * <pre>{@code
+ * RecordStream<String> silent = Streams.in(akkord).text(Folder.of("heartbeats"))
+ *     .keyBy(device -> device)
+ *     .process(
+ *         (device, context) -> {
+ *           ValueState<Instant> deadline = context.valueState("deadline");
+ *           deadline.get().ifPresent(context::deleteTimer);
+ *           Instant next = context.time().plusSeconds(60);
+ *           deadline.set(next);
+ *           context.setTimer(next);
+ *         },
+ *         (time, context) -> {
+ *           context.valueState("deadline").clear();
+ *           context.emit(context.key());
+ *         });
+ * }</pre>
+ *
+ * @param <K> the type of the keys
+ * @param <R> the type of the main output
  */
 public interface ProcessContext<K, R> {
 
+    /** Returns the key of the current record or timer. */
     K key();
 
-    /** The event time of the current record, or the time of the current timer. Outputs have this time. */
+    /** Returns the event time of the current record or timer. Emitted records receive this event time. */
     Instant time();
 
     /** Adds a record to the main output. */
@@ -19,21 +45,29 @@ public interface ProcessContext<K, R> {
     /** Adds a record to a side output. */
     <S> void emit(SideOutput<S> output, S record);
 
+    /** Returns the current key's value state with the given name, which is initially empty. */
     <V> ValueState<V> valueState(String name);
 
+    /** Returns the current key's list state with the given name, which is initially empty. */
     <V> ListState<V> listState(String name);
 
-    /** The map's keys have the same restrictions as the keys of a stream. */
+    /**
+     * Returns the current key's map state with the given name, which is initially empty. Map keys can be strings,
+     * numbers, enums or times, or records or lists of those types.
+     */
     <M, V> MapState<M, V> mapState(String name);
 
     /**
-     * Sets a timer that fires when the watermark has passed this time, after all records up to it. A key has at most one timer for
-     * each millisecond. When a stream ends for good, the timers beyond its last record fire too, but those that they set do not.
+     * Sets a timer for the current key. The timer fires when the watermark passes the given time, after all records up
+     * to that time have been processed. A key has at most one timer per millisecond.
      *
-     * @throws IllegalArgumentException if a timer sets one that is not later than itself
+     * <p>When a stream finishes permanently, timers later than the last record also fire, but any timers that they set
+     * do not fire.
+     *
+     * @throws IllegalArgumentException if called from a timer with a time that is not later than that timer's own time
      */
     void setTimer(Instant time);
 
-    /** Deletes the key's timer of this time, if there is one. */
+    /** Deletes the current key's timer for the given time, if such a timer exists. */
     void deleteTimer(Instant time);
 }

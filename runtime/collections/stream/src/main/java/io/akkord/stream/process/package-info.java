@@ -1,4 +1,7 @@
-/** What a process function works with: timers, state and side outputs. A context and its state are only valid during the call that received them. */
+/**
+ * Provides process functions with keyed state, timers and side outputs. A context and its state objects are valid only
+ * during the call that received the context.
+ */
 @NullMarked
 package io.akkord.stream.process;
 

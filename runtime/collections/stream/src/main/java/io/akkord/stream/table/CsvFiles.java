@@ -19,19 +19,33 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A source whose records are the rows of the CSV files that arrive in a folder, as JSON for {@code Streams.json}. Each file is read
- * as {@code Tables.csv} would read it alone. A file must be complete when it appears, so write it under a hidden name and rename it;
- * one that changes after its first rows were read fails the stream. Offsets count rows.
+ * Reads the rows of arriving CSV files as a stream source, and delivers them as JSON objects for {@code Streams.json}.
+ * Each file is parsed separately, with the rules of {@code Tables.csv}. Offsets are measured in rows.
+ *
+ * <p>A file must be complete when it appears, so write it under a hidden name and then rename it. A file that changes
+ * after its first rows were read fails the stream.
+ *
+ * @param pattern a directory, or a path or URL with wildcards
+ * @param options the options for parsing each file
  */
 public record CsvFiles(String pattern, CsvOptions options) implements Source {
 
     private static final int BATCH_ROWS = 100_000;
 
-    /** @param pattern a folder, or a path or URL with wildcards */
+    /**
+     * Returns a source that infers the format and column types of each file.
+     *
+     * @param pattern a directory, or a path or URL with wildcards
+     */
     public static CsvFiles in(String pattern) {
         return in(pattern, CsvOptions.defaults());
     }
 
+    /**
+     * Returns a source with explicit parsing options. Specify the column types to get the same types for all files.
+     *
+     * @param pattern a directory, or a path or URL with wildcards
+     */
     public static CsvFiles in(String pattern, CsvOptions options) {
         var unused = CsvSource.of(List.of(pattern), options);
         return new CsvFiles(Storage.absolute(pattern), options);
@@ -52,7 +66,7 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
         return survey(new UntimedSurvey(last, isFinal));
     }
 
-    /** Files are read in the order of their names. */
+    /** Returns the next range of rows for each file, in order of file name. */
     @Override
     public List<Range> survey(Survey survey) throws IOException {
         Map<String, Range> ranges = new LinkedHashMap<>();

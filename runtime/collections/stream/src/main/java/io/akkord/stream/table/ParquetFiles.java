@@ -16,22 +16,32 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A sink that writes each batch as a file of Parquet, which is there whole or not at all. */
+/**
+ * Writes each non-empty batch of a stream exactly once, as a Parquet file that appears atomically. Use {@link #rolling}
+ * to produce fewer, larger files.
+ *
+ * @param <R> the type of the records
+ * @param folder the path or URL of the output directory
+ * @param columns the schema of the files
+ */
 public record ParquetFiles<R extends Record>(String folder, List<Column> columns) implements Sink<R>, FileSink {
 
     /**
-     * @param folder a path or URL that the workers may write
-     * @param type has a component for each column. Decimals get nine places and times microseconds; finer ones are refused
+     * Returns a sink that writes to the given directory. Decimals are stored with nine decimal places, and times with
+     * microsecond precision. More precise values are rejected.
+     *
+     * @param folder a path or URL that the workers allow in {@code akkord.files.allow}
+     * @param type the record class, whose components become the columns
      */
     public static <R extends Record> ParquetFiles<R> in(String folder, Class<R> type) {
         return new ParquetFiles<>(Storage.absolute(folder), TypeInference.columns(type, List.of()));
     }
 
     /**
-     * Collects the records of many batches in one file, and allows partitions.
+     * Returns a sink that combines many batches in each file and supports partitioned directories.
      *
-     * @param fileBytes a file is published when its records have this size as JSON
-     * @param interval a record is published after this time at the latest
+     * @param fileBytes the size at which a file is published; measured as JSON, so the Parquet file is smaller
+     * @param interval the maximum time for which a record stays unpublished; zero publishes every batch
      */
     public RollingFiles<R> rolling(long fileBytes, Duration interval) {
         return new RollingFiles<>(

@@ -1,4 +1,7 @@
-/** CSV as a source and Parquet as a sink; needs {@code akkord-table}. For any thread. */
+/**
+ * Provides a CSV source and a Parquet sink for streams. Both are thread-safe and require the {@code akkord-table}
+ * dependency.
+ */
 @NullMarked
 package io.akkord.stream.table;
 

@@ -3,9 +3,14 @@ package io.akkord.stream.value;
 import java.time.Instant;
 
 /**
- * What the records of a key came to in a stretch of time.
+ * Holds the aggregate of one key's records in a closed window.
  *
- * @param end the first time behind it
- * @param count of the records
+ * @param <K> the type of the key
+ * @param <V> the type of the aggregate
+ * @param key the key that the records share
+ * @param start the start of the window, inclusive
+ * @param end the end of the window, exclusive
+ * @param count the number of records in the window
+ * @param value the aggregated value
  */
 public record Window<K, V>(K key, Instant start, Instant end, long count, V value) {}

@@ -1,4 +1,4 @@
-/** The records that streams make, and how they fail. Immutable. */
+/** Contains the immutable records that streams produce, and the exception for permanent stream failures. */
 @NullMarked
 package io.akkord.stream.value;
 
