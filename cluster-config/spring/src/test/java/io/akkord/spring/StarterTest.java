@@ -138,7 +138,7 @@ class StarterTest {
         JsonNode metadata =
                 new ObjectMapper().readTree(new File("target/classes/META-INF/spring-configuration-metadata.json"));
         assertThat(metadata.get("properties")).anySatisfy(property -> assertThat(property.toString())
-                .contains("akkord.worker.slots", "java.lang.Integer", "Tasks that run at the same time"));
+                .contains("akkord.worker.slots", "java.lang.Integer", "tasks that the worker runs concurrently"));
         assertThat(metadata.get("hints").findValuesAsText("value")).contains("inline", "forget");
     }
 

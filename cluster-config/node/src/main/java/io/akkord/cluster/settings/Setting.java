@@ -55,11 +55,11 @@ public sealed interface Setting {
     record Secret(String path) implements Setting {
         @Override
         public String allowed() {
-            return "a text, or nothing";
+            return "a string, which may be empty";
         }
     }
 
-    /** A list of texts, or one text with commas. */
+    /** A list of texts, or a comma-separated string. */
     record Texts(String path, String allowed) implements Setting {}
 
     /** A word out of a few. */

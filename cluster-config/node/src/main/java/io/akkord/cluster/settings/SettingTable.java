@@ -18,17 +18,17 @@ import java.util.List;
 /** Every key of {@code akkord { }} with its allowed values; meanings and defaults stand in {@code reference.conf}. */
 public final class SettingTable {
 
-    private static final String NAMES = "a list of names, or one text with commas";
-    private static final String ADDRESSES = "a list of host:port, or one text with commas";
+    private static final String NAMES = "a list of names, or a comma-separated string";
+    private static final String ADDRESSES = "a list of host:port, or a comma-separated string";
     private static final String ADDRESS = "a host name or an IP address";
     private static final String PATH = "a path";
-    private static final String PEM = "a path of a PEM file";
+    private static final String PEM = "the path of a PEM file";
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
     private static final long GIB = 1024 * MIB;
 
     static final Texts PROFILE = new Texts("akkord.profile", NAMES);
-    static final Text NAME = new Text("akkord.name", "1 to 64 letters, digits and dashes, a letter first");
+    static final Text NAME = new Text("akkord.name", "1 to 64 letters, digits and dashes, starting with a letter");
     static final Texts ROLES = new Texts("akkord.roles", "a list of coordinator, worker, client");
     static final Text HOST = new Text("akkord.host", ADDRESS);
     static final Count PORT = new Count("akkord.port", 0, 65_535);
@@ -37,17 +37,17 @@ public final class SettingTable {
     static final Texts CLUSTER = new Texts("akkord.cluster", ADDRESSES);
     static final Choice DISCOVERY = new Choice("akkord.discovery.method", List.of("none", "kubernetes"));
     static final Count DISCOVERED_COORDINATORS = count("discovery.coordinators", 1, 9);
-    static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home of the account");
+    static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home directory");
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");
     static final Choice LOCAL_RESUME = new Choice("akkord.local.resume", List.of("off", "on", "forget"));
     static final Count LOCAL_PROCESSES = count("local.processes", 0, 256);
     static final Texts LOCAL_JAVA_OPTIONS =
-            new Texts("akkord.local.java-options", "a list of options, or one text with commas");
-    static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or one text with commas");
+            new Texts("akkord.local.java-options", "a list of options, or a comma-separated string");
+    static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or a comma-separated string");
     static final Choice ALLOW_CODE = new Choice("akkord.allow-code", List.of("auto", "on", "off"));
     static final Choice CODE_CHANGED = new Choice("akkord.code.changed", List.of("wait", "accept"));
     static final Texts FILES_ALLOW =
-            new Texts("akkord.files.allow", "a list of folders and URLs, or one text with commas");
+            new Texts("akkord.files.allow", "a list of directories and URLs, or a comma-separated string");
 
     static final Time LEASE = time("coordinator.lease", Duration.ofSeconds(1), Duration.ofMinutes(5));
     static final Time ADOPTION_GRACE =
@@ -66,7 +66,7 @@ public final class SettingTable {
 
     static final Count SLOTS = count("worker.slots", 0, 1_024);
     static final Counts RESOURCES = new Counts("akkord.worker.resources", 1, 1_000_000);
-    static final Texts LABELS = new Texts("akkord.worker.labels", "a list of names, or one text with commas");
+    static final Texts LABELS = new Texts("akkord.worker.labels", "a list of names, or a comma-separated string");
     static final Choice GRAPH_ORDERING = new Choice(
             "akkord.worker.graph-ordering",
             List.of("fair-share", "fifo", "shortest-job", "shortest-remaining", "priority"));
@@ -105,10 +105,10 @@ public final class SettingTable {
     static final Time KEEP_NAMED_FOR = time("journal.keep-named-for", Duration.ZERO, FOR_EVER);
     static final Size MIN_FREE_SPACE = size("journal.min-free-space", 16 * MIB, 1024 * GIB);
     static final Text DATABASE_URL = new Text("akkord.journal.postgresql.url", "jdbc:postgresql://host:port/database");
-    static final Text DATABASE_USER = new Text("akkord.journal.postgresql.user", "a text");
+    static final Text DATABASE_USER = new Text("akkord.journal.postgresql.user", "a string");
     static final Secret DATABASE_PASSWORD = new Secret("akkord.journal.postgresql.password");
     static final Text DATABASE_SCHEMA =
-            new Text("akkord.journal.postgresql.schema", "lower-case letters, digits and _, a letter or _ first");
+            new Text("akkord.journal.postgresql.schema", "lower-case letters, digits and _, starting with a letter or _");
     static final Count DATABASE_CONNECTIONS = count("journal.postgresql.connections", 2, 200);
     static final Time DATABASE_CONNECTION_TIMEOUT =
             time("journal.postgresql.connection-timeout", Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -130,7 +130,7 @@ public final class SettingTable {
     static final Text HTTP_PORT = new Text("akkord.http.port", "off, or 0 to 65,535");
     static final Text HTTP_HOST = new Text("akkord.http.host", ADDRESS);
 
-    static final Text USERS = new Text("akkord.access.users", "names, each with a right");
+    static final Text USERS = new Text("akkord.access.users", "user names, each with a role in the key right");
     static final Choice UNNAMED =
             new Choice("akkord.access.unnamed", List.of("auto", "none", "viewer", "submitter", "operator"));
     static final Text AUDIT = new Text("akkord.access.audit", "a path, or off");

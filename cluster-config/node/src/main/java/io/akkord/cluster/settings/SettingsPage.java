@@ -20,63 +20,122 @@ public final class SettingsPage {
             """
             # Settings
 
-            Made by `./akkord settings --markdown` from the comments of `cluster-config/node/src/main/resources/reference.conf`;
-            a test fails when it is out of date.
+            This page describes every Akkord setting. Settings are written in HOCON, a superset of JSON, and their
+            keys start with `akkord`. A settings file can also override the settings of Akka, which Akkord uses for
+            clustering. For example, save these lines as `node.conf`:
 
-            Akkord is configured in HOCON, under `akkord { }`. What a node does is chosen by a profile
-            (`akkord.profile`, or `--role` on the command line): `local`, `coordinator`, `worker`, `client`, and beside them
-            `secure` (TLS), `postgresql` (the journal in a database) and `fast` (a dead node is noticed sooner). Profiles
-            stand in `cluster-config/node/src/main/resources/akkord/` and hold Akka's settings too. What you write wins over the
-            profile, and the profile over the defaults below:
-
-            ```
+            ```hocon
             akkord.profile = [coordinator]
             akkord.directory = /var/lib/akkord
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 5 s
             ```
 
-            Beside an actor system of your own, `Akkord.get(system)` runs a node that is a cluster by itself, with the system's
-            `akkord` settings. For a part in a cluster, include a profile in the system's configuration, such as
-            `include "akkord/worker.conf"`, and name the cluster in `akkord.join`.
-            A value outside its range, and a key that does not exist, end the start with the place, the key, the value and
-            what is allowed. Files are in UTF-8, with or without a byte-order mark, and their lines end with LF or CR LF.
+            Pass the file to a node with `--conf`, and override individual settings with `--set`:
 
-            A file may `include "users.conf"`. Akkord looks for that file beside the including file, then beside its target if the including
-            file is a symbolic link, and then on the class path. An include that is missing or unreadable is an error, because it may hold
-            the settings that restrict access. If there is nothing to include, provide an empty file. Only in a program's own
-            `application.conf` is a missing include a warning, unless it is `required(...)`.
+            ```sh
+            akkord node --conf node.conf --set akkord.journal.keep-graphs=5000
+            ```
 
-            Errors do not repeat secrets: they mask the credentials and parameters of a URL, and they give the file and line of a syntax
-            error without quoting it. A URL with a password is refused where a path or a name is expected. `akka.log-config-on-start`
-            hides passwords too, except in an actor system of your own. Other accounts can read a command line, so give passwords
-            in a file or in the environment.
+            The command `akkord settings --markdown` generates this page from Akkord's `reference.conf`.
 
-            Options win over `--set`, which wins over `--conf`, which wins over system properties, `application.conf` and the
-            environment. A node and `akkord doctor` name [each setting that is overridden or has no effect](../guides/observability/doctor.md#settings-without-effect).
+            ## Profiles and precedence
 
-            Environment variables:
+            A [profile](#akkordprofile) supplies the Akkord and Akka defaults for one type of node: `local`,
+            `coordinator`, `worker` or `client`. Select a profile with `akkord.profile` or with the `--role` option.
+            You can add `secure` for TLS, `postgresql` for a database journal, and `fast` for faster failure detection.
 
-            | variable | what it sets |
-            |---|---|
-            | `AKKORD_CLUSTER` | `akkord.cluster`: where clients find the cluster |
-            | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](../guides/operations/security.md) |
-            | `AKKORD_POSTGRESQL_PASSWORD` | `akkord.journal.postgresql.password` |
-            | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
-            | `AKKORD_CLASSPATH` | further jars beside those of Akkord, such as those for [tracing](../guides/observability/monitoring.md), when it is started by `./akkord` |
-            | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |
-            | `AKKORD_NO_BUILD` | if set, `./akkord` does not look for changed sources |
-            | `AKKORD_CACHE` | the folder in which an [installed](../installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |
-            | `JAVA_HOME` | the JDK that `./akkord` uses |
-            | `NO_COLOR` | if set, messages have no colours |
+            If a setting is defined in several places, the first source in this list takes precedence:
 
-            Options of Java, on each worker:
+            1. Dedicated command-line options, such as `--port`
+            2. The `--set` option
+            3. The file passed to `--conf`
+            4. System properties, `application.conf` and environment variables
+            5. The profiles
+            6. The defaults on this page
 
-            | option | effect |
-            |---|---|
-            | `-Dakkord.array.native=false` | arrays are computed in plain Java, without OpenBLAS |
-            | `-Dakkord.image.kernel=java` | images are read and changed by the JDK and Java code, without OpenCV |
-            | `-Dakkord.log.format=json` | [the log is in JSON](../guides/observability/monitoring.md#logs-in-json), with graph, task and attempt as fields; on any node |
+            Nodes and `akkord doctor` report settings that are
+            [overridden or have no effect](../guides/observability/doctor.md#settings-without-effect). An unknown key or
+            an invalid value aborts the startup. The error shows where the setting was defined and what is allowed.
             """;
+
+    private static final String TAIL =
+            """
+
+            ## Environment variables
+
+            | Variable | Description |
+            |---|---|
+            | `AKKORD_CLUSTER` | Sets the [coordinator addresses](#akkordcluster) for clients. |
+            | `AKKORD_SECRET_FILE` | Sets the [file with the shared secret](#akkordsecret-file). |
+            | `AKKORD_TOKEN_FILE` | Sets the [file with your access token](#akkordaccesstoken-file). |
+            | `AKKORD_POSTGRESQL_PASSWORD` | Sets the [database password](#akkordjournalpostgresqlpassword). |
+
+            The following variables apply to the `akkord` command and the processes that it starts:
+
+            - `AKKORD_LOG` sets the level of the log on standard error, which is `WARN` by default. A `logback.xml` on
+              the class path takes precedence.
+            - `AKKORD_CLASSPATH` adds JAR files, such as those for [tracing](../guides/observability/monitoring.md).
+            - `AKKORD_JAVA_OPTS` adds JVM options, such as `-Xmx4g`.
+            - `AKKORD_NO_BUILD`, if set, stops `./akkord` in a source checkout from checking for changed sources.
+            - `AKKORD_CACHE` sets the directory in which an [installed](../installing.md) `akkord` caches data for faster
+              startup. The default is `~/.cache/akkord`, and `off` disables the cache.
+            - `JAVA_HOME` selects the JDK.
+            - `NO_COLOR`, if set, disables colored output.
+
+            ## Java system properties
+
+            The following options take effect only as system properties of a node's JVM:
+
+            - `-Dakkord.array.native=false` makes a worker compute arrays in plain Java instead of OpenBLAS.
+            - `-Dakkord.image.kernel=java` makes a worker read and process images in plain Java instead of OpenCV.
+            - `-Dakkord.log.format=json` makes any node [log in JSON](../guides/observability/monitoring.md#logs-in-json),
+              with fields for the graph, task and attempt.
+
+            ## File format and includes
+
+            Settings files must be encoded in UTF-8, with or without a byte order mark. Lines can end with LF or CR LF.
+
+            A settings file can include another file, as in `include "users.conf"`. Akkord first searches the directory
+            of the including file. If the including file is a symbolic link, Akkord next searches the directory of the
+            link's target. Finally, Akkord searches the class path.
+
+            A missing or unreadable include is an error, because the included file might contain access restrictions.
+            If you have nothing to include, provide an empty file. In a program's own `application.conf`, a missing
+            include causes only a warning, unless the include is marked `required(...)`.
+
+            ## Passwords in settings
+
+            Put passwords in a file or an environment variable, because other users of a machine can read command lines.
+            Akkord rejects a URL that contains a password if the setting expects a path or a name.
+
+            Error messages mask the credentials and parameters of URLs. A syntax error is reported with its file and line
+            number, but without the line's content. The output of `akka.log-config-on-start` also hides passwords, unless
+            your application created the actor system.
+
+            ## Settings for your own actor system
+
+            If your application has an Akka actor system, `Akkord.get(system)` starts a standalone node with the `akkord`
+            settings of that system. To join a cluster instead, add a profile to the system's configuration, as in
+            `include "akkord/worker.conf"`, and list the coordinators in `akkord.join`.
+            """;
+
+    static final String TOO_LOW = "If the value is too low,";
+
+    private static final String GENERAL = "General settings";
+
+    /** The headings by the second name of a key. All other keys are general settings. */
+    private static final Map<String, String> HEADINGS = Map.ofEntries(
+            Map.entry("discovery", "Discovery settings"),
+            Map.entry("local", "Local session settings"),
+            Map.entry("coordinator", "Coordinator settings"),
+            Map.entry("worker", "Worker settings"),
+            Map.entry("transfer", "Transfer channel settings"),
+            Map.entry("storage", "Storage settings"),
+            Map.entry("journal", "Journal settings"),
+            Map.entry("tls", "TLS settings"),
+            Map.entry("access", "Access control settings"),
+            Map.entry("measurements", "Measurement settings"),
+            Map.entry("http", "HTTP settings"));
 
     /** One setting. */
     public record Row(String key, String defaultValue, String allowed, String meaning) {}
@@ -98,17 +157,11 @@ public final class SettingsPage {
         ReferenceComments comments = new ReferenceComments(reference);
         StringBuilder page = new StringBuilder(HEAD);
         sections().forEach((section, settings) -> {
-            page.append("\n## ").append(section.isEmpty() ? "General" : section).append("\n\n");
-            String meaning = section.isEmpty() ? "" : comments.meaning("akkord." + section);
-            if (!meaning.isEmpty()) {
-                page.append(meaning).append("\n\n");
-            }
-            page.append("| key | default | allowed | meaning |\n|---|---|---|---|\n");
-            for (Setting setting : settings) {
-                page.append(line(row(setting, comments)));
-            }
+            page.append(paragraph("## " + HEADINGS.getOrDefault(section, GENERAL)));
+            page.append(section.isEmpty() ? "" : paragraph(comments.meaning("akkord." + section)));
+            settings.forEach(setting -> page.append(entry(row(setting, comments))));
         });
-        return page.append(dispatchers(comments)).toString();
+        return page.append(dispatchers(comments)).append(TAIL).toString();
     }
 
     private static Row row(Setting setting, ReferenceComments comments) {
@@ -116,28 +169,36 @@ public final class SettingsPage {
         return new Row(key, comments.defaultOf(key), setting.allowed(), comments.meaning(key));
     }
 
-    private static String line(Row row) {
-        return "| `" + row.key() + "` | `" + row.defaultValue() + "` | " + row.allowed() + " | " + cell(row.meaning())
-                + " |\n";
+    private static String entry(Row row) {
+        String defaultValue = row.defaultValue().isEmpty() ? "\"\"" : row.defaultValue();
+        return description(row.key(), row.meaning())
+                + "\n- Default: `" + defaultValue + "`\n- Allowed values: " + row.allowed() + "\n";
+    }
+
+    /** The advice on tuning gets a paragraph of its own. */
+    private static String description(String key, String meaning) {
+        return paragraph("### `" + key + "`") + paragraph(meaning.replace(" " + TOO_LOW, "\n\n" + TOO_LOW));
     }
 
     private static String dispatchers(ReferenceComments comments) {
-        return "\n## dispatchers\n\n" + comments.meaning("akkord.dispatchers")
-                + "\n\n| dispatcher | carries |\n|---|---|\n"
-                + "| `akkord.dispatchers.control` | " + comments.meaning("akkord.dispatchers.control") + " |\n"
-                + "| `akkord.dispatchers.actors` | " + comments.meaning("akkord.dispatchers.actors") + " |\n"
-                + "| `akkord.dispatchers.bucket` | " + comments.meaning("akkord.dispatchers.bucket") + " |\n";
+        StringBuilder section = new StringBuilder(paragraph("## Thread pool settings"));
+        section.append(paragraph(comments.meaning("akkord.dispatchers")));
+        for (String name : List.of("control", "actors", "bucket")) {
+            String key = "akkord.dispatchers." + name;
+            section.append(description(key, comments.meaning(key)));
+        }
+        return section.toString();
     }
 
-    private static String cell(String text) {
-        return text.replace("|", "\\|");
+    private static String paragraph(String text) {
+        return text.isEmpty() ? "" : "\n" + text + "\n";
     }
 
     private static Map<String, List<Setting>> sections() {
         Map<String, List<Setting>> sections = new LinkedHashMap<>();
         for (Setting setting : SettingTable.ALL) {
             String[] names = setting.path().split("\\.");
-            sections.computeIfAbsent(names.length == 2 ? "" : names[1], name -> new java.util.ArrayList<>())
+            sections.computeIfAbsent(HEADINGS.containsKey(names[1]) ? names[1] : "", name -> new java.util.ArrayList<>())
                     .add(setting);
         }
         return sections;

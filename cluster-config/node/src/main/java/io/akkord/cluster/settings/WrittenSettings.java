@@ -47,9 +47,9 @@ public final class WrittenSettings {
         return Origins.of(config, path);
     }
 
-    /** Returns the entries of a setting that is a list, or one text with commas. */
+    /** Returns the entries of a setting that is a list, or a comma-separated string. */
     public static List<String> entries(Config config, String path) {
-        return new CheckedConfig(config).texts(new Setting.Texts(path, "a list, or one text with commas"));
+        return new CheckedConfig(config).texts(new Setting.Texts(path, "a list, or a comma-separated string"));
     }
 
     /** Returns all settings, including those of Akka and the defaults, one on each line and without secrets. */

@@ -54,6 +54,6 @@ class SettingsPageTest {
                                 || setting instanceof Setting.Size && !setting.equals(SettingTable.UNRECORDED_BYTES)))
                 .allSatisfy(setting -> assertThat(comments.meaning(setting.path()))
                         .as(setting.path())
-                        .contains("Too low:", "Too high:"));
+                        .contains(SettingsPage.TOO_LOW, "If the value is too high,"));
     }
 }
