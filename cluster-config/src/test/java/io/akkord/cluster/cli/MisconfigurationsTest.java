@@ -190,14 +190,14 @@ class MisconfigurationsTest {
                 stays("no coordinator", "port", code, worker(at(vacant.getLocalPort())))
                         .says("nothing listens at", "akkord node --role coordinator"),
                 stays("another program's port", "secret", code, worker(at(mute.getLocalPort()), "--timeout=200ms"))
-                        .says("says nothing for 200 ms", "another program"),
+                        .says("does not respond for 200 ms", "another program"),
                 ends("another secret", "secret", code, worker(open, "--secret-file=" + path("other-secret")))
                         .says("its secret is not that in", "--secret-file"),
                 stays("no certificates", "secret", code, worker(closed)).says("hangs up", "--certs DIR"),
                 stays("certificates on one side", "tls", code, worker(open, certs))
-                        .says("instead of speaking TLS", "both with --certs"),
+                        .says("during the TLS handshake", "both with --certs"),
                 ends("another authority", "authority", code, worker(closed, "--certs=" + path("other-certs")))
-                        .says("of another authority", "akkord certs --ca"),
+                        .says("issued by another authority", "akkord certs --ca"),
                 ends("another cluster", "cluster-name", code, worker(open, "--set=akkord.name=test"))
                         .says("is called akkord", "--set akkord.name=akkord"),
                 ends("another name of the coordinator", "join-address", code, worker("localhost:" + open.port()))
@@ -218,7 +218,7 @@ class MisconfigurationsTest {
         int code = ExitCode.NO_RESOURCES;
         return List.of(
                 ends("an address that is not ours", "listen", code, coordinator(0, certs, "--host=192.0.2.1"))
-                        .says("no address of this machine", "127.0.0.1"),
+                        .says("not an address of this machine", "127.0.0.1"),
                 ends(
                                 "a certificate for others",
                                 "certificate",
@@ -264,10 +264,10 @@ class MisconfigurationsTest {
         String others = "--join=" + String.join(",", at(vacant.getLocalPort()), at(mute.getLocalPort()));
         return List.of(
                 setting("a unit of size", "--set=akkord.journal.min-free-space=256 Mb")
-                        .says("Mb is no unit", "MiB"),
+                        .says("Mb is not a unit", "MiB"),
                 setting("no unit", "--set=akkord.coordinator.lease=3").says("means milliseconds", "add ms, s"),
                 setting("a unit of time", "--set=akkord.worker.orphan-timeout=3 minuts")
-                        .says("minuts is no unit", "minutes"),
+                        .says("minuts is not a unit", "minutes"),
                 setting("an open brace", "--conf=" + path("open.conf"))
                         .says("open.conf ends while a { is open", "add the }"),
                 ends(

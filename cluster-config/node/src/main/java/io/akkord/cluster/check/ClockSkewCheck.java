@@ -24,7 +24,7 @@ public final class ClockSkewCheck {
         }
         String text = "the clock of " + visit.coordinator() + " is " + Units.show(Duration.ofSeconds(apart.toSeconds()))
                 + (visit.clockAhead().isNegative() ? " behind" : " ahead of")
-                + " this machine's, and timers and schedules are off by that. Keep both right by NTP";
+                + " this machine's, and timers and schedules are off by that amount. Synchronize both clocks with NTP";
         return apart.compareTo(HARMFUL) < 0 ? Check.CLOCK.warning(text) : Check.CLOCK.failed(text);
     }
 }

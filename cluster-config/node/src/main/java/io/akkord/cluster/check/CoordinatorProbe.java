@@ -116,7 +116,7 @@ public final class CoordinatorProbe {
             visit.cameFrom(socket.getLocalAddress());
         }
         return visit.note(address(visit), Outcome.REFUSED)
-                && visit.note(Check.PORT.ok(at + " takes connections"), Outcome.REFUSED);
+                && visit.note(Check.PORT.ok(at + " accepts connections"), Outcome.REFUSED);
     }
 
     /** The kernel answers that, however busy the process is. */
@@ -157,8 +157,8 @@ public final class CoordinatorProbe {
                 ? Check.PORT.failed(at + " does not answer in " + Units.show(connectPatience())
                         + ": a firewall drops the connection, or the machine is down. Open the port " + at.port()
                         + " there for this machine")
-                : Check.ADDRESS.failed("there is no way to " + at + " (" + e.getMessage()
-                        + "). Correct the address, or look at the routes and firewalls between the machines");
+                : Check.ADDRESS.failed("there is no route to " + at + " (" + e.getMessage()
+                        + "). Correct the address, or check the routes and firewalls between the machines");
     }
 
     private boolean enter(ProbeResult visit, Socket socket) {
@@ -205,7 +205,7 @@ public final class CoordinatorProbe {
 
     private Finding clusterName(HostPort at, Greeting its) {
         return its.cluster().equals(plan.name())
-                ? Check.CLUSTER_NAME.ok(at + " is of the cluster " + plan.name())
+                ? Check.CLUSTER_NAME.ok(at + " belongs to the cluster " + plan.name())
                 : Check.CLUSTER_NAME.failed("the cluster at " + at + " is called " + its.cluster()
                         + ", but akkord.name is " + plan.name() + " here. Give --set akkord.name=" + its.cluster()
                         + ", or the address of another cluster");
@@ -215,7 +215,7 @@ public final class CoordinatorProbe {
         return its.address().equals(at)
                 ? Check.JOIN_ADDRESS.ok(at + " is its own address")
                 : Check.JOIN_ADDRESS.failed("the coordinator at " + at + " calls itself " + its.address()
-                        + ", and takes messages under no other name. Write " + its.address()
+                        + ", and accepts messages only at that address. Write " + its.address()
                         + " in --join or --cluster, or start it with --host " + at.host());
     }
 
@@ -239,7 +239,7 @@ public final class CoordinatorProbe {
                     NodeAddresses.of(at.host(), at.port()),
                     Math.toIntExact(connectPatience().toMillis()));
             handshake.connect(socket, at.host(), at.port()).close();
-            return Check.TRANSFER_PORT.ok(at + " takes connections");
+            return Check.TRANSFER_PORT.ok(at + " accepts connections");
         } catch (IOException e) {
             return Check.TRANSFER_PORT.failed(
                     "the coordinator " + visit.coordinator() + " serves large results at " + at

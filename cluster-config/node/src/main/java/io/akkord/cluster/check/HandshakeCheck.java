@@ -38,16 +38,15 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
             fail(
                     first,
                     Outcome.NO_ANSWER,
-                    "it takes the connection, but says nothing for " + Units.show(patience)
-                            + ". Look whether it stands still, or whether another program has that port");
+                    "it accepts the connection, but does not respond for " + Units.show(patience)
+                            + ". Check whether the process is stalled, or whether another program uses that port");
         } else if (!tls) {
             fail(first, e instanceof NotAdmittedException ? Outcome.REFUSED : Outcome.NO_ANSWER, e.getMessage());
         } else if (!(e instanceof SSLException) || e.getCause() instanceof IOException) {
             fail(
                     first,
                     Outcome.NO_ANSWER,
-                    "it hangs up instead of speaking TLS. Start both with --certs or both without; or it is about to"
-                            + " end, or no node of Akkord");
+                    "it closes the connection during the TLS handshake. Start both with --certs or both without; otherwise it is shutting down, or is not an Akkord node");
         } else {
             refusedByTls(e);
         }
@@ -60,12 +59,12 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
                     Check.AUTHORITY,
                     Outcome.REFUSED,
                     "its certificate is not valid now, by the clock of this machine. Run \"akkord certs --renew\" for"
-                            + " it, or set the clocks right");
+                            + " it, or correct the clocks");
         } else if (has(e, CertPathBuilderException.class) || has(e, CertPathValidatorException.class)) {
             fail(
                     Check.AUTHORITY,
                     Outcome.REFUSED,
-                    "its certificate is of another authority than ca.pem here. Copy ca.pem, node.pem and node-key.pem"
+                    "its certificate was issued by another authority than ca.pem here. Copy ca.pem, node.pem and node-key.pem"
                             + " from the cluster, or sign with its authority: akkord certs --ca DIR");
         } else if (has(e, CertificateException.class)) {
             fail(
@@ -85,7 +84,7 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
                     Check.TLS,
                     Outcome.REFUSED,
                     "it does not speak TLS 1.3 as nodes do (" + e.getMessage()
-                            + "). Look whether another program has that port");
+                            + "). Check whether another program uses that port");
         }
     }
 

@@ -117,7 +117,7 @@ public final class IgnoredSettings {
                         name -> findings.add(
                                 Check.SETTINGS.warning(
                                         "the profile " + name
-                                                + " has no effect here, because only nodes read files as profiles. Include it in the file of settings")));
+                                                + " has no effect here, because only nodes read files as profiles. Include it in the settings file")));
     }
 
     private void journal() {

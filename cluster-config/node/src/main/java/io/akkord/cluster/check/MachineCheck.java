@@ -37,11 +37,11 @@ public final class MachineCheck {
             } finally {
                 Files.deleteIfExists(trial);
             }
-            return check.ok(directory + (there.equals(directory) ? " can be written" : " can be made"));
+            return check.ok(directory + (there.equals(directory) ? " can be written" : " can be created"));
         } catch (IOException e) {
             return check.failed("the directory " + directory + " of " + setting + " cannot be written ("
-                    + (Files.isDirectory(there) ? e : there + " is no directory") + "); make it for this user, or set "
-                    + setting + " to another");
+                    + (Files.isDirectory(there) ? e : there + " is not a directory") + "); create it for this user, or set "
+                    + setting + " to another directory");
         }
     }
 
@@ -87,7 +87,7 @@ public final class MachineCheck {
         return free >= least
                 ? Check.DISK.ok(has)
                 : Check.DISK.failed(has + ", less than " + limit + ", " + mebibytes(least)
-                        + ". Make room, or name a directory on another disk");
+                        + ". Free up space, or use a directory on another disk");
     }
 
     /** Of a node whose JVM has the options of this one. */
@@ -108,7 +108,7 @@ public final class MachineCheck {
             return Check.MEMORY.failed("akkord.worker.memory-limit is " + mebibytes(results) + ", but the heap has "
                     + mebibytes(heap) + ", and would be full before results spill. Lower it, or raise -Xmx");
         }
-        String has = "the heap may take " + mebibytes(heap);
+        String has = "the maximum heap size is " + mebibytes(heap);
         if (heap + working > machine) {
             return Check.MEMORY.warning(has + (working > 0 ? " and tables " + mebibytes(working) : "")
                     + ", but this machine or container has " + mebibytes(machine)
@@ -120,7 +120,7 @@ public final class MachineCheck {
     public static Finding fileDescriptors() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? fileDescriptors(system.getMaxFileDescriptorCount())
-                : Check.FILE_DESCRIPTORS.skipped("this system names no limit");
+                : Check.FILE_DESCRIPTORS.skipped("this system reports no limit");
     }
 
     static Finding fileDescriptors(long most) {
@@ -129,7 +129,7 @@ public final class MachineCheck {
             return Check.FILE_DESCRIPTORS.ok(has);
         }
         String text =
-                has + ". Allow at least " + AMPLE_DESCRIPTORS + ": ulimit -n, or LimitNOFILE in a unit of systemd";
+                has + ". Allow at least " + AMPLE_DESCRIPTORS + ": ulimit -n, or LimitNOFILE in a systemd unit";
         return most >= FEWEST_DESCRIPTORS ? Check.FILE_DESCRIPTORS.warning(text) : Check.FILE_DESCRIPTORS.failed(text);
     }
 

@@ -99,6 +99,6 @@ public final class ProbeResult {
     }
 
     Finding untold(Check check) {
-        return check.skipped(coordinator + " does not tell, as no earlier release does");
+        return check.skipped(coordinator + " runs an earlier release, which does not report this information");
     }
 }

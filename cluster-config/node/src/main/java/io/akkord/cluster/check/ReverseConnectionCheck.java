@@ -33,7 +33,7 @@ public final class ReverseConnectionCheck {
                         + (visit.wasGreeted()
                                 ? ""
                                 : ". Or its akkord.name is not " + system.name() + ", or its --host is not written "
-                                        + at.host() + ": its release does not tell")))
+                                        + at.host() + ": its release does not report these settings")))
                 .toCompletableFuture()
                 .join();
     }

@@ -31,7 +31,7 @@ enum SettingReaders {
             "coordinator.lease"),
     MEMBERS("nodes", "join", "discovery.coordinators", "http", "measurements"),
     CLIENTS("commands and programs that connect", "access.token-file"),
-    PROGRAMS("programs that are their own cluster", "local");
+    PROGRAMS("local sessions", "local");
 
     private final String words;
     private final List<String> sections;

@@ -52,7 +52,7 @@ public final class SharedStore {
         try {
             own.keepIn(place(plan));
         } catch (IOException | CheckpointException e) {
-            LOG.debug("the marker in {} cannot be looked after: {}", place(plan), e.toString());
+            LOG.debug("the marker in {} cannot be maintained: {}", place(plan), e.toString());
         }
     }
 
@@ -121,12 +121,11 @@ public final class SharedStore {
             return its.get().isIn(place(plan))
                     ? Check.SHARED_CHECKPOINTS.ok(visit.coordinator() + " has " + place(plan) + " too")
                     : Check.SHARED_CHECKPOINTS.failed(place(plan) + " is not the checkpoint store of the coordinator "
-                            + visit.coordinator() + ", so that large results and sent code do not get from one to the"
-                            + " other. Give all nodes the same akkord.storage.checkpoints, a shared directory or a"
+                            + visit.coordinator() + ", so the nodes cannot exchange large results and uploaded code. Give all nodes the same akkord.storage.checkpoints, a shared directory or a"
                             + " bucket; on one machine the same --directory will do");
         } catch (IOException | CheckpointException e) {
             return Check.SHARED_CHECKPOINTS.warning("the marker of " + visit.coordinator() + " in " + place(plan)
-                    + " cannot be read (" + e + "); let this user read all that is there");
+                    + " cannot be read (" + e + "); give this user read access to the entire store");
         }
     }
 }

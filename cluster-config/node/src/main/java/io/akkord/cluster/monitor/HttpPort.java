@@ -26,7 +26,7 @@ public interface HttpPort extends AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new SettingsException("akkord.http.port is "
                         + settings.address().getPort()
-                        + ", but what serves it is not on the class path; add the dependency io.akkord:akkord-http"));
+                        + ", but the HTTP server is not on the class path; add the dependency io.akkord:akkord-http"));
         vitals.watch();
         return provider.open(settings, plan, vitals);
     }

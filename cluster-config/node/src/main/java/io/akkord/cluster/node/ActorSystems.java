@@ -197,7 +197,7 @@ final class ActorSystems {
     static void abandon(ActorSystem<?> system, int seconds) {
         system.terminate();
         if (!hasEnded(system, seconds)) {
-            LOG.warn("the actor system did not end in {} s, and is cut off from its port", seconds);
+            LOG.warn("the actor system did not terminate within {} s, and is disconnected from its port", seconds);
             Remoting.freePort(system);
         }
     }

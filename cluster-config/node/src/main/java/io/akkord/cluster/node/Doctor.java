@@ -200,13 +200,13 @@ public final class Doctor {
                 .map(directory -> MachineCheck.writable(Check.CHECKPOINTS, "akkord.storage.checkpoints", directory))
                 .orElseGet(() -> Check.CHECKPOINTS.of(
                         () -> Preflight.probe(new Bucket(storage.checkpoints(), false)),
-                        storage.checkpoints() + " can be written, read, listed and deleted in"));
+                        storage.checkpoints() + " allows writing, reading, listing and deleting"));
     }
 
     private static Finding database(PostgresAccess access) {
         return Check.DATABASE.of(
                 () -> new PostgresSchema(access).check("akkord doctor"),
-                access + ": events and snapshots were written, and taken back");
+                access + ": events and snapshots were written and rolled back");
     }
 
     private Finding journal() {

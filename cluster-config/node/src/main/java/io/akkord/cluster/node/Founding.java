@@ -71,7 +71,7 @@ final class Founding implements AutoCloseable {
     private static Founding inCluster(ActorSystem<?> system, NodePlan plan) {
         Cluster cluster = ActorSystems.cluster(system);
         Runnable found = () -> {
-            LOG.info("no other coordinator is there: this one founds the cluster");
+            LOG.info("no other coordinator is running, so this coordinator starts the cluster");
             cluster.join(cluster.selfAddress());
         };
         return new Founding(plan, ActorSystems.address(system).toString(), found, () -> {});
@@ -107,7 +107,7 @@ final class Founding implements AutoCloseable {
             found.run();
         } else if (looks++ % LOOKS_BETWEEN_MESSAGES == 0) {
             Object whom = plan.discovers() ? "the others" : plan.join();
-            LOG.info("waiting to join {}; in the cluster over this journal: {}", whom, others());
+            LOG.info("waiting to join {}; coordinators that use this journal: {}", whom, others());
         } else if (!plan.joinsOthers() && looks > LOOKS_UNTIL_REFUSED) {
             refused.completeExceptionally(new NodeStartException(
                     "the journal " + plan.database().orElseThrow() + " belongs to a running cluster: " + others()
@@ -119,7 +119,7 @@ final class Founding implements AutoCloseable {
     }
 
     private String others() {
-        return right.holders().orElse("nobody that the database can name");
+        return right.holders().orElse("nodes that the database cannot identify");
     }
 
     /** Fails if the node is to be a cluster of its own, and there is one already. */

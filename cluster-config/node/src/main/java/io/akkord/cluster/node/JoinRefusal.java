@@ -44,6 +44,6 @@ final class JoinRefusal {
             found = found.thenCombine(actors.misfit(system, coordinator), (one, other) -> one.or(() -> other));
         }
         return found.thenApply(why -> why.orElse("the cluster at " + coordinators
-                + " does not take this node in, as their configurations do not fit; the log names the difference"));
+                + " rejects this node because their configurations are incompatible; the log shows the difference"));
     }
 }

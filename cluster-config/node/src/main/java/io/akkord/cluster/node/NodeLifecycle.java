@@ -170,7 +170,7 @@ final class NodeLifecycle {
             }
         } catch (RuntimeException e) {
             if (!closing.isDone()) {
-                LOG.error("the node ends: {}", e.getMessage());
+                LOG.error("the node is stopping: {}", e.getMessage());
                 closeAccess();
                 ended.completeExceptionally(e);
             }
@@ -189,10 +189,10 @@ final class NodeLifecycle {
             close.run();
         } else if (illness().isDone()) {
             String why = illness().join();
-            LOG.error("the worker is unwell: {}; it is given nothing more", why);
+            LOG.error("the worker is unhealthy: {}; it receives no more tasks", why);
             drain(now.running());
-            throw new AkkordException("the worker is unwell: " + why
-                    + ". Its process ends; start it again, and give such tasks code that ends when it is interrupted");
+            throw new AkkordException("the worker is unhealthy: " + why
+                    + ". Its process exits; restart it, and make these tasks stop when they are interrupted");
         } else {
             LOG.warn("{}", lost(now));
             renew();
@@ -205,7 +205,7 @@ final class NodeLifecycle {
                     + " session stops its graphs and continues when the journal is free again";
         }
         return plan.is(Role.COORDINATOR) && plan.joinsOthers()
-                ? "this coordinator cannot reach most of the others, or they gave it up: its graphs are theirs now. It"
+                ? "this coordinator cannot reach most of the others, or they have removed it, so they take over its graphs. It"
                         + " stops, starts a new actor system, and joins them again as soon as they answer"
                 : "the node lost its cluster; it starts a new actor system and joins again";
     }
@@ -306,11 +306,10 @@ final class NodeLifecycle {
             AwakeClock.get(running.drain().toCompletableFuture(), patience);
         } catch (TimeoutException e) {
             LOG.warn(
-                    "the worker leaves after {} (akkord.worker.leave-timeout), though tasks run here or others have not"
-                            + " taken all its results: these are made again where they are needed",
+                    "the worker leaves after {} (akkord.worker.leave-timeout), although it still has running tasks or results that no other worker has copied; they are recomputed if needed",
                     Units.show(patience));
         } catch (ExecutionException e) {
-            LOG.warn("the worker leaves at once", e.getCause());
+            LOG.warn("the worker leaves immediately", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

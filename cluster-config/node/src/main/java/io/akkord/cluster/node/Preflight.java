@@ -99,7 +99,7 @@ final class Preflight {
     private static void requireNoUser(NodePlan plan) {
         SettingsReader.tls(plan.config()).flatMap(files -> files.get().user()).ifPresent(user -> {
             throw new SettingsException("the certificate in akkord.tls.certificate is that of the user " + user
-                    + ", for commands and Akkord.connect(). A node needs one that was made without --user");
+                    + ", for commands and Akkord.connect(). A node needs a certificate that was created without --user");
         });
     }
 
@@ -154,8 +154,8 @@ final class Preflight {
                     "the journal " + plan.settings().storage().journal()
                             + " would be kept by the LevelDB in Java, as there is no native one for "
                             + System.getProperty("os.arch")
-                            + " or it is turned off: power loss could take events that were acknowledged. Keep the journal in"
-                            + " PostgreSQL (--profile postgresql), or accept that: akkord.journal.java-leveldb = accept");
+                            + " or it is turned off: power loss could destroy acknowledged events. Keep the journal in"
+                            + " PostgreSQL (--profile postgresql), or accept the risk: akkord.journal.java-leveldb = accept");
         }
         return nativeLibrary;
     }
@@ -171,9 +171,9 @@ final class Preflight {
             new LocalSnapshots(storage.snapshots())
                     .setAsideBehindMarks(marks)
                     .forEach(id ->
-                            LOG.warn("snapshots of {} are set aside: they include events behind its last one", id));
+                            LOG.warn("snapshots of {} are set aside: they are newer than its last journal event", id));
         } catch (IOException e) {
-            throw new NodeStartException("the snapshots in " + storage.snapshots() + " cannot be looked through", e);
+            throw new NodeStartException("the snapshots in " + storage.snapshots() + " cannot be scanned", e);
         }
     }
 
@@ -182,14 +182,14 @@ final class Preflight {
             Files.createDirectories(directory);
         } catch (IOException e) {
             throw new NodeStartException(
-                    "the directory " + directory + " of " + key + " cannot be made (" + e
-                            + "); make it for this user, or set " + key + " to another",
+                    "the directory " + directory + " of " + key + " cannot be created (" + e
+                            + "); create it for this user, or set " + key + " to another directory",
                     e);
         }
         if (!Files.isWritable(directory)) {
             throw new NodeStartException(
                     "the directory " + directory + " of " + key + " cannot be written by this user; set " + key
-                            + " to another",
+                            + " to another directory",
                     null);
         }
     }

@@ -61,7 +61,7 @@ final class UnfinishedGraphs {
                     .toCompletableFuture()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.warn("it cannot be said which graphs earlier programs left unfinished in {}", directory, e);
+            LOG.warn("cannot determine which graphs earlier programs left unfinished in {}", directory, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -100,7 +100,7 @@ final class UnfinishedGraphs {
     private String waiting(List<GraphStatus> graphs, int more) {
         String first = graphs.get(0).id().value();
         return "unfinished work of earlier programs waits in " + directory + ": " + named(graphs, more)
-                + ". To go on, submit it again under its name (or start its stream), ask attach(\"" + first
+                + ". To resume, submit it again under its name (or start its stream), ask attach(\"" + first
                 + "\") for its result, or set akkord.local.resume=on; to forget it, attach(\"" + first
                 + "\").cancel(\"...\") or akkord.local.resume=forget";
     }

@@ -40,7 +40,7 @@ final class WorkerMain {
             node.ended().toCompletableFuture().join();
             node.close();
         } catch (IOException | RuntimeException | LinkageError e) {
-            System.err.println("akkord: a worker process ends: " + e);
+            System.err.println("akkord: a worker process is exiting: " + e);
         } finally {
             Runtime.getRuntime().halt(1);
         }

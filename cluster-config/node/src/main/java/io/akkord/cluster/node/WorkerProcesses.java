@@ -86,7 +86,7 @@ final class WorkerProcesses implements AutoCloseable {
                     Notice.give(live(first) + "; another one takes its place");
                     pause = FIRST_PAUSE_MILLIS;
                 } catch (IOException e) {
-                    String why = "a worker process did not start; look at akkord.local.java-options. " + e.getMessage();
+                    String why = "a worker process did not start; check akkord.local.java-options. " + e.getMessage();
                     if (first.completeExceptionally(new NodeStartException(why, e))) {
                         return;
                     }

@@ -74,7 +74,7 @@ public final class AccessSettings {
         if (!name.matches(Users.NAME)) {
             throw new SettingsException(
                     at + " (" + Origins.of(config, at)
-                            + ") is no name of a user; allowed: at most 64 letters, digits and _ . @ -, a letter or digit first");
+                            + ") is not a valid user name; allowed: at most 64 letters, digits and _ . @ -, a letter or digit first");
         }
         for (String key : checked.names(new Setting.Text(at, "{ right = ... } and further keys of " + KEYS))) {
             if (!KEYS.contains(key)) {
@@ -93,7 +93,7 @@ public final class AccessSettings {
         List<String> hashes = config.hasPath(setting.path()) ? checked.texts(setting) : List.of();
         if (!hashes.stream().allMatch(hash -> hash.matches(Tokens.HASH))) {
             throw new SettingsException(
-                    setting.path() + " (" + checked.origin(setting) + ") has something else than " + setting.allowed());
+                    setting.path() + " (" + checked.origin(setting) + ") must contain only " + setting.allowed());
         }
         return hashes;
     }

@@ -20,7 +20,7 @@ final class BindRule {
         }
         if (!tls && !address.isLoopbackAddress()) {
             throw new SettingsException(key + " is " + host + " (" + origin + "), which other machines can reach, and"
-                    + " TLS is off: whoever connects could run code here. Use 127.0.0.1, or make certificates with"
+                    + " TLS is off: whoever connects could run code here. Use 127.0.0.1, or create certificates with"
                     + " \"akkord certs --out certs --host " + host + "\" and start with --certs certs");
         }
     }

@@ -91,7 +91,7 @@ final class CheckedConfig {
         String value = text(setting);
         if (Redaction.isUrlWithCredentials(value)) {
             throw new SettingsException(setting.path() + " is " + shown(setting) + " (" + origin(setting)
-                    + "), but its URL may have no user or password; give credentials in the environment of each node");
+                    + "), but its URL must not contain a user or password; give credentials in the environment of each node");
         }
         try {
             return StoreLocation.of(value);
@@ -155,7 +155,7 @@ final class CheckedConfig {
         if (unit.isEmpty()) {
             return ", which without a unit means " + (isTime ? "milliseconds" : "bytes") + ": add " + units;
         }
-        return isUnit(unit, isTime) ? "" : ", and " + unit + " is no unit: write " + units;
+        return isUnit(unit, isTime) ? "" : ", and " + unit + " is not a unit: write " + units;
     }
 
     private static boolean isUnit(String unit, boolean ofTime) {

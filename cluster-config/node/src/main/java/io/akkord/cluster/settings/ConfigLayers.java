@@ -239,7 +239,7 @@ public final class ConfigLayers {
         }
         if ((key + entry.getValue().unwrapped()).indexOf('\uFFFD') >= 0) {
             throw new SettingsException(key + " (" + Origins.of(entry.getValue())
-                    + ") has a letter that is not in UTF-8; save the file as UTF-8");
+                    + ") has a character that is not valid UTF-8; save the file as UTF-8");
         }
     }
 

@@ -34,7 +34,7 @@ public final class DatabaseSettings {
         if (!PostgresAccess.isWellFormed(url)) {
             throw new SettingsException(
                     checked.refuse(SettingTable.DATABASE_URL).getMessage()
-                            + ", and options of the driver behind a ?, with %25 for a %. Give the user in "
+                            + ", and driver options after a ?, with %25 for a %. Give the user in "
                             + SettingTable.DATABASE_USER.path()
                             + ", and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD");
         }

@@ -42,7 +42,7 @@ public record HttpSettings(InetSocketAddress address, Optional<Supplier<TlsMater
         if (tls.isEmpty() && !address.getAddress().isLoopbackAddress()) {
             throw new SettingsException(
                     given + ", which other machines can reach, and TLS is off: everybody could read"
-                            + " what runs here. Use 127.0.0.1, or make certificates with \"akkord certs\" and start with --certs");
+                            + " what runs here. Use 127.0.0.1, or create certificates with \"akkord certs\" and start with --certs");
         }
         return Optional.of(new HttpSettings(address, tls));
     }

@@ -172,7 +172,7 @@ public final class SettingsFiles {
         String text = text(file);
         if (text.indexOf('\0') >= 0) {
             throw new SettingsException(
-                    file + " is no text in UTF-8, but has bytes of value 0, as UTF-16 has; save it as UTF-8");
+                    file + " is not UTF-8 text: it contains zero bytes, which suggests UTF-16; save it as UTF-8");
         }
         if (text.indexOf('\r') >= 0 && text.indexOf('\n') < 0 && text.strip().indexOf('\r') >= 0) {
             throw new SettingsException(file + " ends its lines with CR alone, so that all of it is one line; save it"

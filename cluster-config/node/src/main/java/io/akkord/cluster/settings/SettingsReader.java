@@ -221,7 +221,7 @@ public final class SettingsReader {
             return;
         }
         String open = TRANSPORT + " is " + transport + " (" + Origins.of(config, TRANSPORT)
-                + "), which lets everybody in who can connect; leave it to Akkord, with include \"akkord/client.conf\" or another"
+                + "), which does not authenticate connections; leave it to Akkord, with include \"akkord/client.conf\" or another"
                 + " profile in the configuration of your own actor system";
         if (tls) {
             throw new SettingsException("akkord.tls.enabled is on, but " + open);
@@ -357,7 +357,7 @@ public final class SettingsReader {
             throw new SettingsException(SettingTable.ADOPTION_GRACE.path() + " is " + Units.show(grace) + " ("
                     + checked.origin(SettingTable.ADOPTION_GRACE) + "), less than " + SettingTable.LEASE.path() + ", "
                     + Units.show(lease) + " (" + checked.origin(SettingTable.LEASE)
-                    + "): an effect could begin on two workers. Give at least " + Units.show(lease));
+                    + "): an effect could start on two workers. Give at least " + Units.show(lease));
         }
     }
 

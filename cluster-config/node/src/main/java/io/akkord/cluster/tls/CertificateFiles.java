@@ -98,7 +98,7 @@ public final class CertificateFiles {
         } catch (IOException e) {
             throw new UncheckedIOException("the certificates cannot be written to " + out + ": " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
-            throw new AkkordException("the certificates cannot be made: " + e.getMessage(), e);
+            throw new AkkordException("the certificates cannot be created: " + e.getMessage(), e);
         }
     }
 
@@ -157,7 +157,7 @@ public final class CertificateFiles {
     private static void refuseToOverwrite(Path out) {
         for (String name : List.of(AUTHORITY, AUTHORITY_KEY, NODE, NODE_KEY)) {
             if (Files.exists(out.resolve(name))) {
-                throw new SettingsException(out.resolve(name) + " is there already, and nodes may use it."
+                throw new SettingsException(out.resolve(name) + " already exists, and nodes may use it."
                         + " Give another directory, or delete it first");
             }
         }

@@ -50,7 +50,7 @@ final class FreshFiles<T> implements Supplier<T> {
                 throw e;
             }
             marks = now;
-            log.warn("the files that were there before still count: {}", e.getMessage());
+            log.warn("the previously loaded files remain in use: {}", e.getMessage());
             return known;
         }
     }

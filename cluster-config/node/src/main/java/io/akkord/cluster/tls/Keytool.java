@@ -38,13 +38,13 @@ final class Keytool {
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new AkkordException("keytool could not make the certificates: " + output.strip());
+                throw new AkkordException("keytool could not create the certificates: " + output.strip());
             }
         } catch (IOException e) {
             throw new AkkordException("keytool could not be run: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AkkordException("interrupted while making certificates", e);
+            throw new AkkordException("interrupted while creating certificates", e);
         }
     }
 

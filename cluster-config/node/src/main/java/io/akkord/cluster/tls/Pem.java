@@ -74,7 +74,7 @@ final class Pem {
         try {
             return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(bytes));
         } catch (GeneralSecurityException e) {
-            throw new SettingsException("the private key in " + file + " is no " + algorithm
+            throw new SettingsException("the private key in " + file + " is not a valid " + algorithm
                     + " key, as its certificate needs: " + e.getMessage());
         }
     }
@@ -84,7 +84,7 @@ final class Pem {
             return Files.readString(file);
         } catch (IOException e) {
             throw new SettingsException("the TLS file " + file + " cannot be read (" + e
-                    + "); \"akkord certs --out DIR\" makes one, --certs DIR names its directory");
+                    + "); \"akkord certs --out DIR\" creates the file, and --certs DIR specifies its directory");
         }
     }
 

@@ -41,8 +41,8 @@ public final class SecretFile {
             }
         } catch (IOException e) {
             throw new SettingsException(
-                    "the secret by which nodes and clients of a cluster know each other can be neither read from "
-                            + path + " nor made there (" + e
+                    "the cluster's shared secret can be neither read from "
+                            + path + " nor created there (" + e
                             + "). Name another file, or a copy of the cluster's: --secret-file FILE, or"
                             + " AKKORD_SECRET_FILE=FILE");
         }
@@ -52,11 +52,11 @@ public final class SecretFile {
         byte[] secret = Files.readString(path).strip().getBytes(StandardCharsets.UTF_8);
         if (secret.length < ClusterSecret.LEAST_BYTES) {
             throw new SettingsException("the secret in " + path + " has " + secret.length + " characters, and needs "
-                    + ClusterSecret.LEAST_BYTES + ": delete the file, and the next node makes a good one");
+                    + ClusterSecret.LEAST_BYTES + ": delete the file, and the next node creates a valid secret");
         }
         if (OwnerOnly.permissions(path).stream().anyMatch(OPEN::contains)) {
             throw new SettingsException("others can read or change the secret in " + path
-                    + ", and so run code as the owner of" + " the cluster; forbid it with: chmod g-w,o= " + path);
+                    + ", and so run code as the owner of" + " the cluster; restrict access with: chmod g-w,o= " + path);
         }
         return ClusterSecret.of(secret, path.toString());
     }

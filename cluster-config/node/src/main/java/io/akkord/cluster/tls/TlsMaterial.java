@@ -110,8 +110,8 @@ public final class TlsMaterial {
 
     /** That it ends, and what to do. */
     public String warning() {
-        return "the certificate in " + file + " ends at " + end()
-                + "; from then on nobody can connect. The node need not be started" + " again for another one: "
+        return "the certificate in " + file + " expires at " + end()
+                + "; from then on nobody can connect. You can renew the certificate without restarting the node: "
                 + CertificateFiles.renewal(file);
     }
 

@@ -35,7 +35,7 @@ public final class Tokens {
             OwnerOnly.write(file, token + "\n");
         } catch (FileAlreadyExistsException e) {
             throw new SettingsException(
-                    file + " is there already, and may be in use. Give another file, or delete it first");
+                    file + " already exists, and may be in use. Give another file, or delete it first");
         } catch (IOException e) {
             throw new SettingsException("the token cannot be written to " + file + " (" + e + "); give another file");
         }
@@ -45,7 +45,7 @@ public final class Tokens {
     static String requireName(String user) {
         if (!user.matches(Users.NAME)) {
             throw new SettingsException(
-                    "\"" + user + "\" is no name of a user; give at most 64 letters, digits and _ . @ -, a"
+                    "\"" + user + "\" is not a valid user name; give at most 64 letters, digits and _ . @ -, a"
                             + " letter or digit first");
         }
         return user;
@@ -64,11 +64,11 @@ public final class Tokens {
     }
 
     private static Pass read(Path file) {
-        String make = "; an operator makes one with: akkord token NAME --out FILE";
+        String make = "; an operator can create one with: akkord token NAME --out FILE";
         try {
             return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
                     .orElseThrow(() -> new SettingsException(
-                            "there is no token in " + file + ", which would be one line NAME:DIGITS in UTF-8" + make));
+                            "there is no token in " + file + ", which must contain one line NAME:DIGITS in UTF-8" + make));
         } catch (IOException e) {
             throw new SettingsException("the token file " + file + " cannot be read (" + e + ")" + make);
         }
@@ -83,7 +83,7 @@ public final class Tokens {
         return isKnown
                 ? Optional.empty()
                 : Optional.of("the coordinator does not know this token of " + pass.name() + ": its hash is not in"
-                        + " akkord.access.users." + pass.name() + ".tokens. Ask an operator for one that is");
+                        + " akkord.access.users." + pass.name() + ".tokens. Ask an operator for a registered token");
     }
 
     private static String hash(String token) {

@@ -98,7 +98,7 @@ public final class UserCertificates {
                     .toArray(X509Certificate[]::new);
             own.trust().checkClientTrusted(chain, "UNKNOWN");
             if (!userOf(chain[0]).equals(Optional.of(pass.name()))) {
-                return refusal(pass, "it is of " + chain[0].getSubjectX500Principal());
+                return refusal(pass, "it belongs to " + chain[0].getSubjectX500Principal());
             }
             return Signatures.verify(
                             chain[0], signed(address), Base64.getDecoder().decode(proof[0]))
@@ -111,7 +111,7 @@ public final class UserCertificates {
 
     private static Optional<String> refusal(Pass pass, String why) {
         return Optional.of("the certificate does not prove the name " + pass.name() + ": " + why
-                + ". An operator makes one with: akkord certs --user " + pass.name());
+                + ". An operator can create one with: akkord certs --user " + pass.name());
     }
 
     private static byte[] signed(String address) {

@@ -162,7 +162,7 @@ class AkkordNodeTest {
             workers.unwell.complete("4 tasks ignore their interrupts");
             assertThatThrownBy(() -> worker.ended().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isInstanceOf(ExecutionException.class)
-                    .hasMessageContaining("unwell")
+                    .hasMessageContaining("unhealthy")
                     .hasMessageContaining("4 tasks");
         }
     }

@@ -30,7 +30,7 @@ class JavaLevelDbTest {
     void aCoordinatorIsRefusedWithBothWaysOn() {
         assertThatThrownBy(() -> AkkordNode.start(settings(), "coordinator"))
                 .isInstanceOf(JournalUnavailableException.class)
-                .hasMessageContaining("power loss could take events that were acknowledged")
+                .hasMessageContaining("power loss could destroy acknowledged events")
                 .hasMessageContaining("--profile postgresql")
                 .hasMessageContaining("akkord.journal.java-leveldb = accept");
     }

@@ -60,7 +60,7 @@ class AccessSettingsTest {
             users.ada { right = viewer, tokens = ["ada:42"] }| not the tokens
             users.ada.l.right = viewer                       | needs quotes
             users.ada = viewer                               | { right = ... }
-            users."a b".right = viewer                       | is no name of a user
+            users."a b".right = viewer                       | is not a valid user name
             """)
     void aMistakeIsNamedAndNoTokenIsShown(String access, String told) {
         assertThatThrownBy(() -> users(access))

@@ -155,7 +155,7 @@ class TlsMaterialTest {
         }
         assertThatThrownBy(() -> CertificateFiles.make(ours, List.of(), Optional.empty()))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("is there already");
+                .hasMessageContaining("already exists");
         assertThatThrownBy(() -> CertificateFiles.make(directory.resolve("bad"), List.of("a b"), Optional.empty()))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("\"a b\"");

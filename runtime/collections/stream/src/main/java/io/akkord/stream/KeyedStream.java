@@ -180,7 +180,7 @@ public final class KeyedStream<K, T> {
     }
 
     private <R> RecordStream<R> timeJoin(KeyedStream<K, ?> other, Duration within, int outerSides) {
-        return whole(new TimeJoin(Millis.of("the distance", within, 0), outerSides), List.of(this, other));
+        return whole(new TimeJoin(Millis.of("the join interval", within, 0), outerSides), List.of(this, other));
     }
 
     private <R> RecordStream<R> through(Operation1<? super T, ?> value, KeyedOperator operator) {

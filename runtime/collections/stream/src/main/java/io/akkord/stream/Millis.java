@@ -1,5 +1,6 @@
 package io.akkord.stream;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 
 /** Lengths of time as streams count them. */
@@ -15,8 +16,14 @@ final class Millis {
                 || length.compareTo(LONGEST) > 0
                 || length.toNanosPart() % 1_000_000 != 0) {
             throw new IllegalArgumentException(
-                    what + " is " + length + "; give whole milliseconds, from " + least + " to a hundred years");
+                    what + " must be a whole number of milliseconds between " + least + " ms and 100 years, but is " + show(length));
         }
         return length.toMillis();
+    }
+
+    /** Formats any duration exactly, even one whose milliseconds have a fraction or overflow a long. */
+    static String show(Duration length) {
+        BigDecimal seconds = BigDecimal.valueOf(length.toSeconds()).add(BigDecimal.valueOf(length.toNanosPart(), 9));
+        return seconds.movePointRight(3).stripTrailingZeros().toPlainString() + " ms";
     }
 }

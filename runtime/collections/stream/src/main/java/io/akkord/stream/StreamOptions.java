@@ -70,7 +70,7 @@ public final class StreamOptions {
      * ms. A stream with a backlog does not wait for the interval.
      */
     public StreamOptions every(Duration pause) {
-        return with(draft -> draft.everyMillis = Millis.of("the pause", pause, 100));
+        return with(draft -> draft.everyMillis = Millis.of("the batch interval", pause, 100));
     }
 
     /**
@@ -105,7 +105,7 @@ public final class StreamOptions {
      * for unreachable sources.
      */
     public StreamOptions withIdleness(Duration silence) {
-        return with(draft -> draft.idleMillis = Millis.of("the idleness", silence, 0));
+        return with(draft -> draft.idleMillis = Millis.of("the idle timeout", silence, 0));
     }
 
     /**

@@ -42,8 +42,7 @@ public final class Windows {
     public static Windows sliding(Duration size, Duration every) {
         Windows windows = new Windows(Millis.of("the size", size, 1), Millis.of("the slide", every, 1));
         if (windows.slideMillis > windows.sizeMillis || windows.sizeMillis / windows.slideMillis > MOST_OVERLAPPING) {
-            throw new IllegalArgumentException("windows of " + size + " begin every " + every
-                    + "; give a slide from a thousandth of the size to all of it");
+            throw new IllegalArgumentException("the slide must be between a thousandth of the window size and the full size of " + Millis.show(size) + ", but is " + Millis.show(every));
         }
         return windows;
     }

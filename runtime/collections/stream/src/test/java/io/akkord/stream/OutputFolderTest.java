@@ -42,7 +42,7 @@ public class OutputFolderTest extends StreamFixture {
         StreamOptions options = StreamOptions.DEFAULT.availableNow().withSink("second", sums, second);
         assertThatThrownBy(sums.start("s", rolling(), options)::await).hasMessageContaining("after its commit");
 
-        assertThatThrownBy(sums.start("s", plain(), options)::await).hasMessageContaining("has already taken");
+        assertThatThrownBy(sums.start("s", plain(), options)::await).hasMessageContaining("has already accepted");
         sums.start("s", rolling(), options).await();
         sums.start("s", plain(), options).await();
         assertThat(Bags.in(session).lines(directory.toString()).toList()).containsExactly("1");

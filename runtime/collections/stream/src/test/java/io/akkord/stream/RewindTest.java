@@ -136,7 +136,7 @@ public class RewindTest extends StreamFixture {
         clock.sleep(Duration.ofMinutes(30));
 
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(2_000), sink, OPTIONS))
-                .hasMessageContaining("it has only come to 1970-01-01T00:16:");
+                .hasMessageContaining("its watermark has only reached 1970-01-01T00:16:");
         Files.delete(directory.resolve("clicks/1.jsonl"));
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(500), sink, OPTIONS))
                 .hasMessageContainingAll("is not rewound", "1.jsonl is gone");

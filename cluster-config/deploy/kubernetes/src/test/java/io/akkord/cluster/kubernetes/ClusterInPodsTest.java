@@ -220,7 +220,7 @@ class ClusterInPodsTest {
     }
 
     private static boolean isFounder(RunningPod pod) throws Exception {
-        return pod.node().log().contains("founds the cluster");
+        return pod.node().log().contains("this coordinator starts the cluster");
     }
 
     private static List<RunningPod> everybody() {

@@ -85,7 +85,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
     public static Batch again(Batch batch, Progress progress, Tally written) {
         if (batch.number() != progress.batches()) {
             throw new StreamException("batch " + progress.batches() + " is next, but only " + batch.number()
-                    + " is known: a graph of the stream was deleted. Delete the stream, and start it anew");
+                    + " is known: a graph of the stream was deleted. Delete the stream, and start it again");
         }
         return batch;
     }

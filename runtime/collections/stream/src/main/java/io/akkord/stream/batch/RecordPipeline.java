@@ -116,7 +116,7 @@ final class RecordPipeline {
             throw new StreamException(
                     record.split() + (record.offset() < 0 ? "" : ", offset " + record.offset()) + ", \""
                             + UnicodeText.truncate(record.text(), LONGEST_QUOTE) + "\": " + record.reason()
-                            + "; start the stream again with mended code, or with StreamOptions.skippingPoison()",
+                            + "; start the stream again with corrected code, or with StreamOptions.skippingPoison()",
                     failure);
         }
         poison++;

@@ -22,13 +22,13 @@ public record Rewinding(List<Source> sources, long time, long reachMillis) imple
         if (time > now.closed()) {
             throw new StreamException(
                     now.closed() == Progress.NO_TIME
-                            ? "it has passed no time yet; to begin anew, delete it"
-                            : "it has only come to " + Instant.ofEpochMilli(now.closed())
+                            ? "it has no watermark yet; to start over, delete it"
+                            : "its watermark has only reached " + Instant.ofEpochMilli(now.closed())
                                     + "; give that time, or an earlier one");
         }
         if (now.forgotten() >= time - reachMillis) {
             throw new StreamException("files with records up to " + Instant.ofEpochMilli(now.forgotten())
-                    + " are gone, and it needs those; give a later time");
+                    + " are gone, and the rewind needs them; give a later time");
         }
         Map<String, Long> firstNew = new TreeMap<>();
         Map<String, Progress.Split> splits = new TreeMap<>();

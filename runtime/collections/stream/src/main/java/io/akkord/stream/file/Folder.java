@@ -31,7 +31,7 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
                     + "; a web server cannot be listed, so give a path or the URL of a bucket");
         }
         if (batchBytes < 1) {
-            throw new IllegalArgumentException("a batch has " + batchBytes + " bytes; give at least 1");
+            throw new IllegalArgumentException("the batch size must be at least 1 byte, but is " + batchBytes);
         }
     }
 

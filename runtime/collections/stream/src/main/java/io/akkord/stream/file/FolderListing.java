@@ -90,7 +90,7 @@ final class FolderListing {
             addFolder("", depth, new HashSet<>(), files);
         } catch (NoSuchFileException | NotDirectoryException none) {
             throw new StreamException(
-                    "there is no folder " + root + " on this worker; make it, or mount it there", none);
+                    "there is no folder " + root + " on this worker; create it, or mount it there", none);
         }
         return withoutAliases(files);
     }

@@ -56,7 +56,7 @@ record Losses(Folder folder, Tracking tracking, List<Known> known, Collection<Sp
                 && !split.file().stamp().version().equals(before.memo().stamp().version());
         return Optional.of(split.file().url())
                 .filter(url -> isInDoubt)
-                .map(url -> url + " was read and removed, and has come again with the same first " + split.from()
+                .map(url -> url + " was read and removed, and has reappeared with the same first " + split.from()
                         + " bytes, which would be skipped; if it is a new delivery, give it a new name");
     }
 

@@ -39,7 +39,7 @@ final class HttpPort implements Closeable {
             Headers headers = exchange.getRequestHeaders();
             if (!exchange.getRequestMethod().equals("POST")) {
                 exchange.getResponseHeaders().set("Allow", "POST");
-                refuse(exchange, HttpURLConnection.HTTP_BAD_METHOD, "send records by POST, one a line");
+                refuse(exchange, HttpURLConnection.HTTP_BAD_METHOD, "send records by POST, one per line");
             } else if (headers.containsKey("Origin")) {
                 refuse(
                         exchange,
@@ -49,7 +49,7 @@ final class HttpPort implements Closeable {
                 refuse(
                         exchange,
                         HttpURLConnection.HTTP_UNSUPPORTED_TYPE,
-                        "the body has a Content-Encoding; send it as it is");
+                        "the body has a Content-Encoding; send it uncompressed");
             } else {
                 take(
                         exchange,
@@ -70,7 +70,7 @@ final class HttpPort implements Closeable {
         try {
             keeper.append(isOneRecord && body.length > 0 ? List.of(body) : linesOf(body));
         } catch (IOException e) {
-            refuse(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the records may not be kept: " + e.getMessage());
+            refuse(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the records may not have been stored: " + e.getMessage());
             return;
         }
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);

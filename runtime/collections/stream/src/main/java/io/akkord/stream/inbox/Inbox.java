@@ -87,7 +87,7 @@ public final class Inbox implements Closeable {
     private synchronized void recover() throws IOException {
         if (!lock()) {
             throw new StreamException(
-                    "the inbox " + folder + " is open elsewhere; close it there, or take another folder");
+                    "the inbox " + folder + " is open elsewhere; close it there, or use another directory");
         }
         List<Segment> segments = Segment.allIn(folder);
         Segment last = segments.isEmpty() ? Segment.in(folder, 0) : segments.get(segments.size() - 1);

@@ -99,7 +99,7 @@ record Segment(Path path, long first) {
                 return;
             }
         }
-        throw new StreamException(path + " is damaged at byte " + (offset - first) + "; put a sound copy in its place");
+        throw new StreamException(path + " is damaged at byte " + (offset - first) + "; replace it with an intact copy");
     }
 
     /** The checksum of up to 1,024 bytes before an offset. */

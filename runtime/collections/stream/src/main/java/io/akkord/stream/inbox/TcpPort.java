@@ -42,7 +42,7 @@ final class TcpPort implements Closeable {
         } catch (IOException e) {
             LOG.log(
                     isClosing ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
-                    "The inbox listens no more on port " + port(),
+                    "The inbox has stopped listening on port " + port(),
                     e);
         }
     }

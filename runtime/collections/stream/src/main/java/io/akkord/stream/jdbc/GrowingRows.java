@@ -27,8 +27,7 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
     /** Creates a source, checking that the settling time is not negative and the batch size is positive. */
     public GrowingRows {
         if (settlingMillis < 0 || batchRows < 1) {
-            throw new IllegalArgumentException("rows settle for " + settlingMillis + " ms, and a batch has " + batchRows
-                    + "; give at least 0 and 1");
+            throw new IllegalArgumentException("the settling time must not be negative and the batch size must be positive, but they are " + settlingMillis + " ms and " + batchRows + " rows");
         }
     }
 
@@ -120,7 +119,7 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
                 true, connection -> new TablePoll(this, connection, scale).count(range.from(), range.to()));
         if (there < records) {
             throw new StreamException(describeGone(new Counted(range.from(), range.to(), records), there, scale)
-                    + ", or delete the stream and start it anew");
+                    + ", or delete the stream and start it again");
         }
     }
 

@@ -83,8 +83,8 @@ enum OffsetType {
             };
         } catch (ArithmeticException e) {
             throw new SQLException(
-                    "the growing column has the value " + row.getString(column)
-                            + "; take one of whole numbers or finite times",
+                    "the incrementing column has the value " + row.getString(column)
+                            + "; use a column of integers or finite timestamps",
                     e);
         }
     }

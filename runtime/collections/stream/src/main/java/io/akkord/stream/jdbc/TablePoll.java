@@ -30,8 +30,8 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
         return new TablePoll(source, connection, OffsetType.NUMBER).ask("#", "1 = 0", 0, rows -> {
             String type = rows.getMetaData().getColumnTypeName(1);
             return OffsetType.of(rows.getMetaData(), 1)
-                    .orElseThrow(() -> new StreamException("the column " + source.column() + " is of " + type
-                            + "; take one of whole numbers or timestamps"));
+                    .orElseThrow(() -> new StreamException("the column " + source.column() + " has the type " + type
+                            + "; use an integer or timestamp column"));
         });
     }
 

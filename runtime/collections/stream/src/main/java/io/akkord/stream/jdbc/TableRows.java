@@ -131,7 +131,7 @@ final class TableRows {
                 Object value = record.getClass() == type ? field.of(record) : null;
                 if (value == null) {
                     throw new StreamException(
-                            record + " is no " + type.getSimpleName() + " with a key; filter such records out");
+                            record + " is not a " + type.getSimpleName() + " with a key; filter such records out");
                 }
                 field.column().requireExactKey(value);
                 key.add(value);

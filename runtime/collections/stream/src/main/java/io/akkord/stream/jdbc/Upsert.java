@@ -74,7 +74,7 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
         } catch (SQLException e) {
             // These states mean that the row, the table or its type exists.
             if (String.valueOf(e.getSQLState()).matches("23...|42P07|42710")) {
-                throw new IOException("another writer has begun at the same time: "
+                throw new IOException("another writer has started concurrently: "
                         + database.database().describe(e));
             }
             throw e;

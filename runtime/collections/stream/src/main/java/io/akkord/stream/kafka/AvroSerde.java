@@ -62,7 +62,7 @@ final class AvroSerde {
             throw new IllegalArgumentException(JsonText.describe(e));
         } catch (IOException | AvroRuntimeException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("it cannot be read with its Avro schema " + id + ": "
-                    + (e instanceof EOFException ? "it is cut off or damaged" : e.getMessage()));
+                    + (e instanceof EOFException ? "it is truncated or damaged" : e.getMessage()));
         }
     }
 

@@ -40,7 +40,7 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
     /** Creates a topic reference, checking that the batch size is positive. */
     public Topic {
         if (batchRecords < 1) {
-            throw new IllegalArgumentException("a batch has " + batchRecords + " records; give at least 1");
+            throw new IllegalArgumentException("the batch size must be at least 1 record, but is " + batchRecords);
         }
     }
 
@@ -54,8 +54,8 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
     public static Topic of(String servers, String topic) {
         if (servers.contains("@") || Redaction.hasPassword(servers)) {
             throw new IllegalArgumentException(
-                    "the servers of Kafka are given with a user or password, which the journal"
-                            + " would keep; give them as host:9092, and put the credentials into the file of withSettings");
+                    "the Kafka server addresses contain a user or password, which the journal"
+                            + " would keep; give them as host:9092, and put the credentials into the file passed to withSettings");
         }
         return new Topic(new Brokers(servers, Optional.empty()), topic, 100_000);
     }

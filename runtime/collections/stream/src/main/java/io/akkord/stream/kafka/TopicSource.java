@@ -26,7 +26,7 @@ public record TopicSource(Topic topic, long batchBytes, Instant start) implement
     /** Creates a source, checking that the batch size is positive. */
     public TopicSource {
         if (batchBytes < 1) {
-            throw new IllegalArgumentException("a batch has " + batchBytes + " bytes; give at least 1");
+            throw new IllegalArgumentException("the batch size must be at least 1 byte, but is " + batchBytes);
         }
     }
 

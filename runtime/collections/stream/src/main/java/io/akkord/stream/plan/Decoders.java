@@ -25,7 +25,7 @@ public final class Decoders {
                 try {
                     return TextEncoding.PLAIN_UTF_8.decode(bytes, 0, bytes.length);
                 } catch (CharConversionException e) {
-                    throw new IllegalArgumentException("it is no text in UTF-8; read it with a decoder of your own", e);
+                    throw new IllegalArgumentException("it is not valid UTF-8; read it with a decoder of your own", e);
                 }
             };
         }

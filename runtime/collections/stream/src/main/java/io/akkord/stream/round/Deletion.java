@@ -50,7 +50,7 @@ public final class Deletion {
             throw new StreamException(
                     "stream " + series.stream()
                             + " is paused but not deleted, because a sink cannot publish the records that it holds: "
-                            + e.getMessage() + ". To give these records up, delete the stream's graphs by hand",
+                            + e.getMessage() + ". To discard these records, delete the stream's graphs by hand",
                     e);
         }
     }

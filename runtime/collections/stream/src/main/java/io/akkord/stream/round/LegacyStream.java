@@ -65,7 +65,7 @@ record LegacyStream(Series series, List<GraphStatus> rounds) {
         Program program = programOf(pipeline, known, converts);
         if (known.filter(Progress::hasEnded).isPresent()) {
             StreamLog.warn("Stream " + series.stream()
-                    + " has ended for good, and reads nothing that has arrived since. Rewind or delete it,"
+                    + " has finished permanently, and reads nothing that has arrived since. Rewind or delete it,"
                     + " and use StreamOptions.availableNow() to read what is new in each run.");
             return true;
         }

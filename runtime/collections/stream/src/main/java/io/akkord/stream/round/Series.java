@@ -110,7 +110,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     /** The batches of a deleted round would be planned anew, under numbers that the sinks have seen. */
     public GraphNotFoundException lostGraph() {
         return new GraphNotFoundException("a graph of stream " + stream
-                + " was deleted, which knew what it has read last; rewind the stream, or delete it");
+                + " was deleted, which held the stream's latest offsets; rewind the stream, or delete it");
     }
 
     /**

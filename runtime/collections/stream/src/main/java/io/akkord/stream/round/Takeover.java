@@ -118,7 +118,7 @@ public final class Takeover {
                 series.onWorker(new UnreadInput(ended.checkpoint().layout().sources(job)), ended.offsets());
         if (!unread.isEmpty()) {
             throw new StreamException(
-                    "it has ended for good, but there are unread records in " + String.join(" and ", unread)
+                    "it has finished permanently, but there are unread records in " + String.join(" and ", unread)
                             + ". Rewind or delete it. To read what is new in each run, use StreamOptions.availableNow() instead of untilEnd()");
         }
     }
@@ -156,8 +156,8 @@ public final class Takeover {
         if (since > passed) {
             throw new StreamException(
                     passed == Watermark.NO_TIME
-                            ? "it has passed no time yet; to begin anew, delete it"
-                            : "it has only come to " + Instant.ofEpochMilli(passed)
+                            ? "it has no watermark yet; to start over, delete it"
+                            : "its watermark has only reached " + Instant.ofEpochMilli(passed)
                                     + "; give that time, or an earlier one");
         }
         Job job = compiler.apply(last.layout().shares());

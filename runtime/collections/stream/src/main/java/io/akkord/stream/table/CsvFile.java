@@ -99,7 +99,7 @@ record CsvFile(StoredFile file, CsvOptions options) {
         } catch (IOException e) {
             // An archive that breaks off may still be being written, but a stream that ends does not wait for it.
             if (isFinal && e.getCause() instanceof EOFException && !(e instanceof FileSystemException)) {
-                throw new StreamException(e.getMessage() + "; mend it, or move it away", e);
+                throw new StreamException(e.getMessage() + "; repair it, or move it away", e);
             }
             throw e;
         } catch (TableException | SQLException e) {
@@ -194,6 +194,6 @@ record CsvFile(StoredFile file, CsvOptions options) {
 
     private String change() {
         return FileSet.shown(file)
-                + " has changed after its rows were taken; give each delivery a new name, and move it into the folder when it is complete";
+                + " has changed after its rows were read; give each new file a new name, and move it into the folder when it is complete";
     }
 }

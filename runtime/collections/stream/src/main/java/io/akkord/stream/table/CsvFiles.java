@@ -109,7 +109,7 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
                 return List.of();
             }
             throw new StreamException(
-                    "there is no folder " + folder + " on this worker; make it, or mount it there", none);
+                    "there is no folder " + folder + " on this worker; create it, or mount it there", none);
         }
     }
 }

@@ -147,7 +147,7 @@ class FolderSurveyTest {
         Files.delete(file("b"));
         assertThat(reader.after(30)).containsExactly("same");
         write("a", "same\n");
-        assertReportedOnce("has come again");
+        assertReportedOnce("has reappeared");
     }
 
     @Test

@@ -219,7 +219,7 @@ public class StreamCommandsTest {
         assertThat(done("olga", "resume", "owned", "--json")).contains("\"state\":\"RUNNING\"");
         awaitSum("owned", 190);
         assertThat(stream("olga", "rewind", "owned", "--to=2100-01-01T00:00Z").err())
-                .contains("it has only come to");
+                .contains("its watermark has only reached");
         Files.writeString(directory.resolve("owned.sum"), "");
         done("olga", "rewind", "owned", "--to=1970-01-01T01:00+01:00");
         awaitSum("owned", 190);

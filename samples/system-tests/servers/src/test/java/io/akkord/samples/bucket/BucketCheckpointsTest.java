@@ -207,7 +207,7 @@ class BucketCheckpointsTest {
         assertThatThrownBy(() -> open("node", "s3://no-such-bucket/results"))
                 .hasMessageContainingAll(SETTING, "no-such-bucket", "does not exist");
         assertThatThrownBy(() -> open("node", "s3://me:secret@bucket/results"))
-                .hasMessageContaining("no user or password")
+                .hasMessageContaining("must not contain a user or password")
                 .hasMessageNotContaining("secret");
     }
 

@@ -170,7 +170,7 @@ public class JdbcStreamsTest {
     @Test
     void whatDoesNotFitIsNamedAtOnce() throws Exception {
         POSTGRESQL.execute(insert(1, 1));
-        assertFails(totals(database.rows("SELECT * FROM clicks", "\"user\"")), sink(), "is of text");
+        assertFails(totals(database.rows("SELECT * FROM clicks", "\"user\"")), sink(), "has the type text");
         assertFails(totals(database.rows("SELECT * FROM klicks", "id")), sink(), "\"klicks\" does not exist");
         assertFails(totals(byId()), database.upsert("clicks", "user"), "Spent.windowStart needs one column in clicks");
         assertFails(totals(byId()), database.upsert("spent", "name"), "the key is [name]");

@@ -48,7 +48,7 @@ public final class OutputFiles {
     /** Throws if a rolling sink took this batch before the program was changed, because its records would be there twice. */
     public static void requireNotRolled(String folder, BatchId batch) throws IOException {
         if (new PendingLog(folder, batch.series()).lastBatch().orElse(-1) >= batch.number()) {
-            throw new StreamException("the former sink, which rolls files, has already taken batch " + batch.token()
+            throw new StreamException("the former sink, which rolls files, has already accepted batch " + batch.token()
                     + "; first run the stream with that sink and with StreamOptions.availableNow()");
         }
     }

@@ -135,7 +135,7 @@ public record TimeJoin(long withinMillis, int outerSides) implements KeyedOperat
                         key.value(),
                         event.value(),
                         Optional.empty(),
-                        "the window of a partner has closed, which was a result without it");
+                        "the window of a matching record has closed, and that record was emitted without this one");
             }
             store(state, key, event, repeat, isPaired);
         }

@@ -31,7 +31,7 @@ public record SourceRewind(Map<Integer, SourceUse> sources, long time) implement
     private SourceState rewind(Source source, SourceState state) throws Exception {
         if (state.forgotten() >= time) {
             throw new StreamException("files with records up to " + Instant.ofEpochMilli(state.forgotten())
-                    + " are gone, and it needs those; give a later time");
+                    + " are gone, and the rewind needs them; give a later time");
         }
         Map<String, SplitState> splits = new LinkedHashMap<>();
         for (SplitState split : state.splits().values()) {

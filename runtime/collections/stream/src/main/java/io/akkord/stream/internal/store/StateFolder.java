@@ -57,7 +57,7 @@ public record StateFolder(String name) {
     private static Matcher parse(String file) {
         Matcher parts = FILE.matcher(file);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("this is not the name of a file of state: " + file);
+            throw new IllegalArgumentException("this is not the name of a state file: " + file);
         }
         return parts;
     }
