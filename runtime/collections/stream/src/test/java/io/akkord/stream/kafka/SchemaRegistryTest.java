@@ -170,7 +170,7 @@ public class SchemaRegistryTest {
         "7b7d, wire format",
         "00 00000009 00, another registry",
         "00 00000001 06 61, truncated",
-        "00 00000001 feffffff0f, cut off",
+        "00 00000001 feffffff0f, truncated",
         "00 00000001 00 00, more bytes"
     })
     void aDamagedRecordIsNeitherAnOutageNorAWrongSetting(String bytes, String cause) {
