@@ -94,15 +94,14 @@ final class UnfinishedGraphs {
     }
 
     private static String forgotten(List<GraphStatus> graphs) {
-        return "unfinished work of earlier programs is forgotten: " + named(graphs, 0);
+        return "cancelled the unfinished work of earlier programs: " + named(graphs, 0);
     }
 
     private String waiting(List<GraphStatus> graphs, int more) {
-        String first = graphs.get(0).id().value();
-        return "unfinished work of earlier programs waits in " + directory + ": " + named(graphs, more)
-                + ". To resume, submit it again under its name (or start its stream), ask attach(\"" + first
-                + "\") for its result, or set akkord.local.resume=on; to forget it, attach(\"" + first
-                + "\").cancel(\"...\") or akkord.local.resume=forget";
+        return "earlier programs left unfinished work in " + directory + ": " + named(graphs, more)
+                + ". A stream resumes when you start it again. A graph resumes when you submit it again under its name"
+                + " or call attach(name).await(), and attach(name).cancel(reason) discards it."
+                + " Set akkord.local.resume=on to resume everything, or akkord.local.resume=forget to discard everything";
     }
 
     private static String named(List<GraphStatus> graphs, int more) {
@@ -110,7 +109,7 @@ final class UnfinishedGraphs {
         return graphs.stream()
                         .limit(NAMED)
                         .map(graph ->
-                                graph.id() + " (" + graph.recorded() + " of " + graph.tasks() + " tasks are kept)")
+                                StandingGraphs.streamOf(graph.id().value()).map(stream -> "stream " + stream).orElse(graph.id() + " (" + graph.recorded() + " of " + graph.tasks() + " tasks are recorded)"))
                         .collect(Collectors.joining(", "))
                 + (unnamed > 0 ? " and " + unnamed + " more" : "");
     }

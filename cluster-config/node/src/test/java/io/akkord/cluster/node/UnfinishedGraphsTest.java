@@ -120,7 +120,7 @@ class UnfinishedGraphsTest {
                     .singleElement()
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .asString()
-                    .contains("report (1 of 2 tasks are kept)", "under its name", "akkord.local.resume=forget");
+                    .contains("report (1 of 2 tasks are recorded)", "under its name", "akkord.local.resume=forget");
             assertThat(node.access()
                             .admin()
                             .describe(new GraphId("report"))
