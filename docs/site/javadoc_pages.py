@@ -38,6 +38,6 @@ def on_page_content(html: str, page: Page, **_: object) -> str:
 @cache
 def types() -> dict[str, str]:
     """Returns the address of each type whose simple name is unique."""
-    pages = [file for file in JAVADOC.glob("io/**/[A-Z]*.html") if file.parent.name != "class-use"]
+    pages = list(JAVADOC.glob("io/**/[A-Z]*.html"))
     counts = Counter(file.stem for file in pages)
     return {file.stem: f"api/{file.relative_to(JAVADOC).as_posix()}" for file in pages if counts[file.stem] == 1}

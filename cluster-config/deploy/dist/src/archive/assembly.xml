@@ -41,6 +41,7 @@
         <include>LICENSE</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>docs/**</include>
         <include>cluster-config/deploy/monitoring/*</include>
         <include>cluster-config/deploy/kubernetes/chart/**</include>
@@ -49,6 +50,9 @@
         <include>samples/example-project/src/**</include>
         <include>samples/sales/*</include>
       </includes>
+      <excludes>
+        <exclude>docs/site/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -21,7 +21,7 @@ const SEARCHES = {
   shuffle: "guides/graphs/partitioning",
   "dead letter": "guides/streams/streams",
   saga: "guides/workflows/sagas",
-  "exactly-once": "guides/streams/connectors",
+  "exactly-once": "guides/streams/streams",
   hyperparameter: "guides/learning/evaluation",
   pushdown: "concepts/queries",
   watermark: "concepts/event-time",

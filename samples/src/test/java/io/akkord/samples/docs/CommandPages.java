@@ -1,5 +1,6 @@
 package io.akkord.samples.docs;
 
+import java.util.Locale;
 import io.akkord.cluster.cli.AllCommands;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +113,17 @@ final class CommandPages {
 
     private static String row(ArgSpec argument) {
         String name = argument instanceof OptionSpec option
-                ? String.join("`, `", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel())
-                : argument.paramLabel();
+                ? String.join("`, `", option.names()) + (option.arity().max() == 0 ? "" : " " + label(option))
+                : label(argument);
         boolean isRequired = argument.isOption() && argument.required() && argument.group() == null;
         return row(
                 "`" + name.replace("|", "` or `") + "`",
                 prose(String.join(" ", argument.description())) + (isRequired ? " This option is required." : ""));
+    }
+
+    private static String label(ArgSpec argument) {
+        String label = argument.paramLabel();
+        return label.startsWith("<") ? label.replaceAll("[<>]", "").replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT) : label;
     }
 
     private static String row(String name, String description) {
