@@ -36,7 +36,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The group of benchmarks. */
-@Command(name = "bench", description = "Measure on this machine.")
+@Command(name = "bench", description = "Runs a benchmark on this machine.")
 final class BenchCommand implements Runnable {
 
     @Spec

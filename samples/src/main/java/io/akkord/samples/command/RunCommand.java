@@ -31,8 +31,7 @@ import picocli.CommandLine.Spec;
 /** The group of samples. */
 @Command(
         name = "run",
-        description =
-                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, orders, clicks, nexmark, drill, failover or upgrade.")
+        description = "Runs a sample program.")
 final class RunCommand implements Runnable {
 
     @Spec

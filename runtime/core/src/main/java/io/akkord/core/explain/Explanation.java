@@ -3,21 +3,26 @@ package io.akkord.core.explain;
 import java.util.List;
 
 /**
- * What the journal tells of one task. Lists are bounded, with the count of what there was. Wall times are those of the
- * workers' and the coordinator's clocks, which may differ.
+ * Describes where, when and why one task ran, according to its graph's journal.
  *
- * @param task number of the task in its graph
- * @param operation name of the operation
- * @param state where the task stands after the last event
- * @param reason what it waits for, or why it cannot run; empty if there is nothing to say
- * @param strategy the sharding strategy
- * @param restrictions what binds it to certain workers; empty if nothing does
- * @param attempts its dispatches, in order
- * @param inputs the last to arrive first
- * @param times when what happened
- * @param chain why it was not earlier: from the task back to the start
- * @param chainLength links of the whole chain
- * @param notes what the reader should know about the above
+ * <p>Long lists are truncated, and a separate component holds the full count. Timestamps come from the clocks of the
+ * workers and the coordinator, which may differ.
+ *
+ * @param task the number of the task in its graph
+ * @param key the name of the task in its graph
+ * @param operation the name of the operation that the task calls
+ * @param state the state of the task after the last event
+ * @param reason what the task is waiting for or why it cannot run, or an empty string
+ * @param strategy the name of the sharding strategy, which assigns tasks to workers
+ * @param restrictions the requirements that limit the task to certain workers, or an empty string
+ * @param attempts the dispatches of the task, in chronological order
+ * @param attemptCount the total number of attempts
+ * @param inputs the inputs of the task, starting with the input that arrived last
+ * @param inputCount the total number of inputs
+ * @param times the timestamps and durations of the task
+ * @param chain the tasks that determined this task's start time, from this task backward
+ * @param chainLength the total number of links in the chain
+ * @param notes caveats that apply to this explanation
  */
 public record Explanation(
         int task,
@@ -36,56 +41,78 @@ public record Explanation(
         int chainLength,
         List<String> notes) {
 
-    /** Where a task stands. */
+    /** Describes the progress of a task. */
     public enum State {
+        /** The task's completion is in the journal. */
         RECORDED,
-        /** With a worker, running or waiting there. */
+        /** The task is running or waiting on a worker. */
         DISPATCHED,
-        /** To be dispatched again. */
+        /** The task is waiting to be dispatched again. */
         QUEUED,
-        /** Not dispatched yet. */
+        /** The task has not been dispatched yet. */
         WAITING,
+        /** The task has failed. */
         FAILED,
-        /** Does not run, because something before it failed, or because of a cancellation. */
+        /** The task is skipped because of an upstream failure or a cancellation. */
         BARRED
     }
 
-    /** Why an attempt began. */
+    /** Describes why an attempt was started. */
     public enum Reason {
+        /** The task was dispatched for the first time. */
         FIRST,
+        /** The previous attempt was lost. */
         LOST,
+        /** The task's result was lost and had to be recomputed. */
         LINEAGE,
+        /** The task was moved to a worker that could start it sooner. */
         STOLEN,
+        /** A copy of a slow task was started on another worker. */
         SPECULATIVE,
+        /** The task was dispatched for a reason that no other constant covers. */
         OTHER,
-        /** It had failed or was not to run, and a client wanted it after all. */
+        /** A client requested the task again after it had failed or been skipped. */
         REVIVED
     }
 
-    /** How an attempt ended. */
+    /** Describes the outcome of an attempt. */
     public enum End {
+        /** The attempt has not finished. */
         UNDER_WAY,
+        /** The attempt produced a result. */
         COMPLETED,
+        /** The attempt failed. */
         FAILED,
+        /** The attempt's worker was lost. */
         WORKER_LOST,
+        /** The worker no longer had the attempt, or the attempt failed while another attempt was active. */
         MISSING,
-        /** Given back before it was started, to be run by a worker that would begin it earlier. */
+        /** The worker returned the task unstarted so that another worker could start it sooner. */
         RETRACTED,
-        /** Another attempt of the task came first, or the graph ended. */
+        /** The attempt became unnecessary, for example because another attempt completed or the graph finished. */
         OVERTAKEN
     }
 
     /**
-     * One dispatch.
+     * Describes one dispatch of a task to a worker.
      *
-     * @param event number of the event that dispatched it, written at {@code wallMillis}
-     * @param score of the chosen worker when it was placed, lower is better, in the strategy's own unit
-     * @param runnerUp best score of another worker; {@link Integer#MAX_VALUE} for none
-     * @param candidates chosen first, then by score; {@code candidateCount} there were
-     * @param again the worker that the placement chooses when it is asked again; empty for none
-     * @param tries how often the body was run, as far as that is known; 0 if not
-     * @param executing whether the body was running when the worker was lost, as far as is known
-     * @param detail how it ended, for people
+     * @param attempt the number of the attempt
+     * @param reason why the attempt was started
+     * @param worker the id of the chosen worker
+     * @param node the node of the chosen worker
+     * @param event the number of the journal event that recorded the dispatch
+     * @param wallMillis the time of the dispatch event, in milliseconds since 1970
+     * @param score the chosen worker's score in the sharding strategy's own unit, where lower is better
+     * @param runnerUp the best score among the other workers, or {@link Integer#MAX_VALUE} if there is none
+     * @param candidates the chosen worker, followed by other available workers in order of score
+     * @param candidateCount the total number of available workers
+     * @param again the worker that is chosen when the placement is replayed, or an empty string
+     * @param end the outcome of the attempt
+     * @param endEvent the number of the journal event that ended the attempt
+     * @param endMillis the time of the event that ended the attempt, in milliseconds since 1970
+     * @param tries how many times the operation ran, or 0 if unknown
+     * @param executing whether the operation is known to have been running when the worker was lost
+     * @param detail a human-readable description of the outcome
      */
     public record Attempt(
             int attempt,
@@ -107,10 +134,16 @@ public record Explanation(
             String detail) {}
 
     /**
-     * A worker that could be given tasks then.
+     * Describes a worker that was available when the task was dispatched.
      *
-     * @param hasScore whether the strategy would have chosen it at all, with {@code score}
-     * @param lacks why the task's options do not allow it; empty if they do
+     * @param worker the id of the worker
+     * @param node the node of the worker
+     * @param slots the number of tasks that the worker can run concurrently
+     * @param inFlight the number of unfinished tasks that had been dispatched to the worker
+     * @param hasRoom whether the worker could accept another task
+     * @param hasScore whether the sharding strategy considered the worker eligible
+     * @param score the worker's score, which is meaningful only if {@code hasScore} is true
+     * @param lacks the task's requirements that the worker does not meet
      */
     public record Candidate(
             String worker,
@@ -123,20 +156,30 @@ public record Explanation(
             List<String> lacks) {}
 
     /**
-     * An input of the task.
+     * Describes a task whose result is an input of the explained task.
      *
-     * @param worker ran it
-     * @param endMicros when its body ended, microseconds since 1970; 0 if it has not
-     * @param event number of the event that recorded it; 0 if none has
+     * @param task the number of the input task
+     * @param key the name of the input task
+     * @param worker the worker that ran the input task
+     * @param endMicros when the input task finished, in microseconds since 1970, or 0 if it has not finished
+     * @param event the number of the journal event that recorded the input task, or 0 if there is none
+     * @param state the state of the input task
      */
     public record Input(int task, String key, String worker, long endMicros, long event, State state) {}
 
     /**
-     * When what happened; 0 for what has not. Micros are microseconds since 1970 or durations, millis since 1970.
+     * Holds the timestamps and durations of a task. Timestamps count from 1970 in the unit that their names indicate,
+     * and are 0 for steps that have not happened.
      *
-     * @param readyMicros when all inputs were there
-     * @param waitMicros from being ready to the begin of the body
-     * @param expectedMicros what is expected of such a task by now; 0 if nothing is
+     * @param submittedMillis when the task was submitted
+     * @param dispatchedMillis when the task was dispatched
+     * @param readyMicros when all inputs were available
+     * @param startMicros when the operation started
+     * @param waitMicros how long the task waited between becoming ready and starting
+     * @param runMicros how long the operation ran
+     * @param recordedMillis when the completion was recorded
+     * @param recordedEvent the number of the journal event that recorded the completion
+     * @param expectedMicros the current estimate of the run time of such tasks, or 0 if there is none
      */
     public record Times(
             long submittedMillis,
@@ -149,23 +192,28 @@ public record Explanation(
             long recordedEvent,
             long expectedMicros) {}
 
-    /** What kept a task from beginning earlier. */
+    /** Describes why a task did not start earlier. */
     public enum Cause {
-        /** Its last input came only then. */
+        /** The task was waiting for its last input. */
         INPUT,
-        /** The slots of its worker were taken, the last one by the next task of the chain. */
+        /** All slots of the worker were busy until the next task in the chain released its slot. */
         SLOT,
-        /** It was dispatched only then. */
+        /** The task was waiting to be dispatched. */
         DISPATCH,
-        /** Nothing: here the chain begins. */
+        /** Nothing delayed the task, so it is the earliest task in the chain. */
         START
     }
 
     /**
-     * A task of the chain.
+     * Describes one task in the chain of tasks that determined the explained task's start time.
      *
-     * @param cause what kept it from beginning earlier; it leads to the next link
-     * @param gapMicros from the end of the next link to the begin of this one
+     * @param task the number of the task
+     * @param key the name of the task
+     * @param worker the worker that ran the task
+     * @param startMicros when the task started, in microseconds since 1970
+     * @param runMicros how long the task ran, in microseconds
+     * @param cause why the task did not start earlier, which determines the next link
+     * @param gapMicros the time from the end of the next (earlier) link to the start of this task, in microseconds
      */
     public record Link(
             int task, String key, String worker, long startMicros, long runMicros, Cause cause, long gapMicros) {}

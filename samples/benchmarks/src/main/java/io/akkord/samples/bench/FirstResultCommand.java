@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The smallest program as a command, so that the launcher can start it. */
-@Command(name = "first-result", hidden = true, description = "Run one task in this JVM and print its result.")
+@Command(name = "first-result", hidden = true, description = "Runs one task in this JVM and prints its result.")
 public final class FirstResultCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "DIR", description = "Where the journal goes.")
+    @Parameters(paramLabel = "DIR", description = "Specifies the directory for the journal.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path directory;
 

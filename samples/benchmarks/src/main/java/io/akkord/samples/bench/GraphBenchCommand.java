@@ -22,8 +22,7 @@ abstract class GraphBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--zero-worker",
-            description = "Workers acknowledge tasks without running them: what is left is the runtime's own time."
-                    + " Results are not checked then.")
+            description = "Makes workers acknowledge tasks without running them, so that only the runtime's overhead is measured. Results are not checked.")
     private boolean zeroWorker;
 
     @Mixin

@@ -31,10 +31,7 @@ import picocli.CommandLine.Option;
 /** How many images a second the pipeline makes, from files to files. */
 @Command(
         name = "images",
-        description = {
-            "Measure the image pipeline from files to files: decode, half as bright, grey, Canny, 100 x 100, encode.",
-            "The inputs, about 512 x 400 JPEGs, are made first, unmeasured, or are those of a folder."
-        })
+        description = {"Measures the throughput of the image pipeline.", "The pipeline decodes each file, halves its brightness, converts it to grayscale, detects edges with the Canny algorithm, resizes it to 100 x 100 pixels and writes it to a file.", "Without --in, JPEG files of about 512 x 400 pixels are generated before the measurement starts."})
 public final class ImageBenchCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -42,10 +39,10 @@ public final class ImageBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--images", description = "Images of one run. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--images", description = "Sets the number of images in each run. Default: ${DEFAULT-VALUE}.")
     private int images = 1000;
 
-    @Option(names = "--in", paramLabel = "FOLDER", description = "Take all images of this folder instead.")
+    @Option(names = "--in", paramLabel = "FOLDER", description = "Uses all images in this directory instead of generated images.")
     private @Nullable Path folder;
 
     @Mixin

@@ -23,10 +23,7 @@ import picocli.CommandLine.Option;
 /** The time of one task there and back, as a command. */
 @Command(
         name = "latency",
-        description = {
-            "Measure graphs of one task, one after the other: from submit, with compilation, to the result at the client.",
-            "Without a journal by default, so that no disk is waited for."
-        })
+        description = {"Measures the latency of single-task graphs.", "The graphs run sequentially. Time is measured from submission, including compilation, until the client has the result.", "By default the graphs have no journal, so they do not wait for the disk."})
 public final class LatencyCommand implements Callable<Integer> {
 
     private static final double MICROS_A_SECOND = 1e6;
@@ -37,7 +34,7 @@ public final class LatencyCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--samples", description = "Measured tasks. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--samples", description = "Sets the number of measured graphs. Default: ${DEFAULT-VALUE}.")
     private int samples = 2000;
 
     @Mixin

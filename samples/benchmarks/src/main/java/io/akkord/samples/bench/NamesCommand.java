@@ -27,11 +27,7 @@ import picocli.CommandLine.Option;
 /** What the names of graphs that have ended cost a coordinator, as a command. */
 @Command(
         name = "names",
-        description = {
-            "Run named graphs of one effect to their end, then kill the coordinator and start it again. Measure the disk, the heap"
-                    + " and the start time that the names cost, and submit a sample of them again to check that no effect repeats.",
-            "The same coordinator is measured before, with an empty journal."
-        })
+        description = {"Measures the cost of keeping the names of finished graphs.", "The benchmark completes named graphs with one effect each, then kills and restarts the coordinator. It measures disk usage, heap usage and startup time, and resubmits some graphs to check that no effect is repeated.", "The baseline is the same coordinator with an empty journal."})
 public final class NamesCommand implements Callable<Integer> {
 
     private static final int SUBMITTERS = 64;
@@ -44,10 +40,10 @@ public final class NamesCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--graphs", description = "Named graphs. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--graphs", description = "Sets the number of named graphs. Default: ${DEFAULT-VALUE}.")
     private int graphs = 1_000_000;
 
-    @Option(names = "--check", description = "Graphs that are submitted again. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--check", description = "Sets the number of graphs that are resubmitted. Default: ${DEFAULT-VALUE}.")
     private int check = 20_000;
 
     @Mixin

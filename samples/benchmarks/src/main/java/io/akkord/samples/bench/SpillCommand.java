@@ -32,11 +32,7 @@ import picocli.CommandLine.Option;
 /** Many large results with slow consumers, as a command. */
 @Command(
         name = "spill",
-        description = {
-            "Run many roots with a result of a megabyte each, each with a slow consumer of its own, and a sum of what they"
-                    + " give, on one worker with a small heap; watch how much lies on disk meanwhile.",
-            "Exit code 0 only if the sum is right and at most the allowed bytes were on disk."
-        })
+        description = {"Measures how much a worker with a small heap spills to disk.", "Each of many root tasks returns 1 MiB to its own slow consumer, and the results of the consumers are summed.", "The exit code is 0 only if the sum is correct and disk usage stayed within the limit."})
 public final class SpillCommand implements Callable<Integer> {
 
     private static final int MEBI = 1 << 20;
@@ -47,16 +43,16 @@ public final class SpillCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--roots", description = "Roots. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--roots", description = "Sets the number of root tasks. Default: ${DEFAULT-VALUE}.")
     private int roots = 10_000;
 
-    @Option(names = "--slow-millis", description = "How long each consumer takes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--slow-millis", description = "Sets the run time of each consumer, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int slowMillis = 5;
 
-    @Option(names = "--heap", description = "Largest heap of the worker, as -Xmx takes it. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--heap", description = "Sets the worker's maximum heap size, in the format of -Xmx. Default: ${DEFAULT-VALUE}.")
     private String heap = "512m";
 
-    @Option(names = "--slots", description = "Tasks that run at a time. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
     @Mixin

@@ -32,12 +32,7 @@ import picocli.CommandLine.Option;
 /** A large graph from its tasks to its end, as a command. */
 @Command(
         name = "submit",
-        description = {
-            "Measure a graph of very many tasks, and sums over a hundred of their results again and again: building the"
-                    + " tasks, compiling and encoding them, submitting them (which compiles and ships them), and all until"
-                    + " the last has completed.",
-            "Smaller graphs go before it, so that processes and client are warm."
-        })
+        description = {"Measures the submission of a very large graph.", "The graph sums the results of its tasks in a tree with 100 inputs per sum. The report shows the times to build the tasks, to compile and encode them, to submit them (which includes compiling and sending), and to complete the graph.", "Smaller graphs run first to warm up the client and the nodes."})
 public final class SubmitBenchCommand implements Callable<Integer> {
 
     private static final int FAN_IN = 100;
@@ -53,7 +48,7 @@ public final class SubmitBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--tasks", description = "Tasks without inputs. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--tasks", description = "Sets the number of tasks that have no inputs. Default: ${DEFAULT-VALUE}.")
     private int tasks = 1_000_000;
 
     @Mixin

@@ -27,11 +27,7 @@ import picocli.CommandLine.Option;
 /** What graphs that only wait cost a coordinator, as a command. */
 @Command(
         name = "waiting",
-        description = {
-            "Measure what graphs that wait for a signal cost a coordinator that is killed and started again: the time until it"
-                    + " accepts a graph, its heap, its processor time while idle, and the time from a signal to the graph's end.",
-            "The same coordinator is measured before, with an empty journal."
-        })
+        description = {"Measures the cost of graphs that wait for a signal.", "The benchmark kills and restarts the coordinator. It then measures the time until a new graph is accepted, heap usage, idle processor time, and the time from a signal to the completion of its graph.", "The baseline is the same coordinator with an empty journal."})
 public final class WaitingCommand implements Callable<Integer> {
 
     private static final String SIGNAL = "go";
@@ -44,12 +40,12 @@ public final class WaitingCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--graphs", description = "Graphs that wait. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--graphs", description = "Sets the number of waiting graphs. Default: ${DEFAULT-VALUE}.")
     private int graphs = 100_000;
 
     @Option(
             names = "--idle-seconds",
-            description = "How long the idle coordinator settles, and is then watched. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds the idle coordinator is left to settle. It is then measured for the same length of time. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds = 20;
 
     @Mixin

@@ -24,54 +24,48 @@ import picocli.CommandLine.Option;
 /** The chaos suite as a command. */
 @Command(
         name = "chaos",
-        description = {
-            "Run graphs and workflows on three coordinators and two workers, real processes over a PostgreSQL server of their own, under"
-                    + " faults that a seed draws; then heal everything, compare all results with a sequential run, and"
-                    + " audit every journal.",
-            "Exit code 0 only if nothing was lost, wrong, recorded twice or left hanging."
-        })
+        description = {"Tests a cluster under randomly injected faults.", "Graphs and workflows run on three coordinator processes and two worker processes, with their own PostgreSQL server. Afterward, the command removes all faults, compares the results with a sequential run, and audits every journal.", "The exit code is 0 only if nothing was lost, wrong, recorded twice or left hanging."})
 public final class ChaosCommand implements Callable<Integer> {
 
     private static final int SECONDS_A_MINUTE = 60;
 
     private final Terminal terminal;
 
-    @Option(names = "--minutes", description = "How long faults come. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--minutes", description = "Sets for how many minutes faults are injected. Default: ${DEFAULT-VALUE}.")
     private double minutes = 3;
 
     @Option(
             names = "--each-kind",
-            description = "Ignore --minutes, and run until each kind of fault has struck once; fail if one cannot.")
+            description = "Ignores --minutes and runs until each kind of fault has been injected once. The command fails if a kind cannot be injected.")
     private boolean eachKind;
 
     @Option(
             names = "--every-seconds",
-            description = "How long after one fault the next starts, on average; they may overlap."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Sets the average interval between faults, in seconds. Faults may overlap. Default: ${DEFAULT-VALUE}.")
     private int everySeconds = 18;
 
-    @Option(names = "--seed", description = "Of the faults and the graphs. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seed", description = "Sets the random seed for the faults and the graphs. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
-    @Option(names = "--profile", description = "fast or shipped: how soon a dead node is noticed. Default: fast.")
+    @Option(names = "--profile", description = "Selects the timeouts for detecting a failed node: fast or shipped. Default: fast.")
     private Timing timing = Timing.fast;
 
     @Option(
             names = "--kinds",
             split = ",",
             paramLabel = "KIND",
-            description = "Kinds of fault, see --list. Default: all of them.")
+            description = "Selects the kinds of fault to inject, as shown by --list. Default: all.")
     private List<String> kinds = new ArrayList<>();
 
-    @Option(names = "--list", description = "Name the kinds of fault, and end.")
+    @Option(names = "--list", description = "Lists the kinds of fault and exits.")
     private boolean list;
 
     @Option(
             names = "--settle-seconds",
-            description = "How long graphs may take to end when everything is healed. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds graphs may take to finish after all faults are removed. Default: ${DEFAULT-VALUE}.")
     private int settleSeconds = 240;
 
-    @Option(names = "--keep", description = "Keep the run's files, also if nothing is wrong.")
+    @Option(names = "--keep", description = "Keeps the files of the run even if it succeeds.")
     private boolean keep;
 
     @Mixin

@@ -8,13 +8,10 @@ import picocli.CommandLine.Option;
 /** The crawler on processes that are killed. */
 @Command(
         name = "crawl",
-        description = {
-            "Follow the links of made-up pages by a graph that grows itself; kill -9 all processes at once again and again.",
-            "Exit code 0 only if every page is in the result, and none was read again whose links were safe."
-        })
+        description = {"Runs a crawler that survives crashes.", "A growing graph follows the links between generated pages. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if the result contains every page, and no page was read again after its links were durable."})
 public final class CrawlCommand extends GrowingCommand {
 
-    @Option(names = "--pages", description = "Pages that there are. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--pages", description = "Sets the number of generated pages. Default: ${DEFAULT-VALUE}.")
     private int pages = 5_000;
 
     public CrawlCommand(Terminal terminal) {

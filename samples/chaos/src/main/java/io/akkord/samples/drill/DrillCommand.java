@@ -19,13 +19,7 @@ import picocli.CommandLine.Option;
 /** The failure drill as a command. */
 @Command(
         name = "drill",
-        description = {
-            "Run a graph on processes, kill -9 all of them at once again and again, and count what ran although its"
-                    + " result was safe.",
-            "Exit code 0 only if the result is right, no task with a durable result ran again, every kill hit an"
-                    + " unfinished graph, and none cost more than the tasks that ran and the completions that may wait for"
-                    + " the journal."
-        })
+        description = {"Checks that durable results survive crashes.", "A graph runs on a local cluster. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if the result is correct, no task with a durable result ran again, and every kill hit an unfinished graph. In addition, a kill may lose only running tasks and the completions that are allowed to wait for the journal."})
 public final class DrillCommand implements Callable<Integer> {
 
     /** Completions that a worker may have that the journal does not hold, as shipped. */
@@ -33,7 +27,7 @@ public final class DrillCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--kills", description = "How often everything is killed. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--kills", description = "Sets how many times all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 5;
 
     @Mixin

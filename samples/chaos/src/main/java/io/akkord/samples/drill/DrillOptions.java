@@ -10,25 +10,24 @@ final class DrillOptions {
     private static final int MILLIS = 2;
     private static final int MANY = 200_000;
 
-    @Option(names = "--tasks", description = "Tasks of the graph. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--tasks", description = "Sets the number of tasks in the graph. Default: ${DEFAULT-VALUE}.")
     private int tasks;
 
     @Option(
             names = "--task-millis",
-            description = "How long each task takes. Default: " + MILLIS + ", and nothing if there are more than "
-                    + MANY + " tasks.")
+            description = "Sets the run time of each task, in milliseconds. Default: " + MILLIS + ", or 0 if there are more than " + MANY + " tasks.")
     private Optional<Integer> millis = Optional.empty();
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Tasks that each runs at a time. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
-    @Option(names = "--seed", description = "Of the values, and of what is drawn. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seed", description = "Sets the seed for the task values and for all random choices. Default: ${DEFAULT-VALUE}.")
     private long seed = 7;
 
-    @Option(names = "--timeout-seconds", description = "How long all may take. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     DrillOptions(int tasks) {

@@ -19,12 +19,7 @@ import picocli.CommandLine.Option;
 /** The failover as a command. */
 @Command(
         name = "failover",
-        description = {
-            "Run a graph under several coordinators with a journal in PostgreSQL, kill the one that supervises it, and"
-                    + " measure how soon another goes on. The server comes with the sample.",
-            "Exit code 0 only if the result is right, nothing that was recorded or done meanwhile ran again, the old"
-                    + " supervisor wrote nothing after the new one, and another took over in time."
-        })
+        description = {"Measures the failover from one coordinator to another.", "A graph runs on a cluster whose journal is in PostgreSQL, and the coordinator that supervises the graph is killed. The sample includes the PostgreSQL server.", "The exit code is 0 only if the result is correct and another coordinator took over in time. In addition, no task that was recorded, or that finished during the failover, may run again, and the old supervisor must not write after its successor."})
 public final class FailoverCommand implements Callable<Integer> {
 
     private static final double SHIPPED_LIMIT_SECONDS = 20;
@@ -32,16 +27,15 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--coordinators", description = "Coordinator processes, 3 or more. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--coordinators", description = "Sets the number of coordinator processes, which must be at least 3. Default: ${DEFAULT-VALUE}.")
     private int coordinators = 3;
 
-    @Option(names = "--profile", description = "shipped or fast: how soon a dead node is noticed. Default: shipped.")
+    @Option(names = "--profile", description = "Selects the timeouts for detecting a failed node: shipped or fast. Default: shipped.")
     private Timing timing = Timing.shipped;
 
     @Option(
             names = "--freeze-seconds",
-            description =
-                    "Do not kill the coordinator: freeze it for so long, at least until it has a successor, and see that it joins again.")
+            description = "Freezes the coordinator instead of killing it, and checks that it rejoins. The freeze lasts this many seconds, and at least until another coordinator has taken over.")
     private int freezeSeconds;
 
     @Mixin

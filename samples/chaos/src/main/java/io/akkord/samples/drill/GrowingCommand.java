@@ -19,22 +19,22 @@ abstract class GrowingCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final String name;
 
-    @Option(names = "--task-millis", description = "How long each task takes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--task-millis", description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int millis;
 
-    @Option(names = "--kills", description = "How often everything is killed. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--kills", description = "Sets how many times all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 1;
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Tasks that each runs at a time. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
-    @Option(names = "--seed", description = "Of the values and of the kills. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seed", description = "Sets the random seed for the task values and the kills. Default: ${DEFAULT-VALUE}.")
     private long seed = 7;
 
-    @Option(names = "--timeout-seconds", description = "How long all may take. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

@@ -14,35 +14,32 @@ import picocli.CommandLine.Option;
 /** One named limit on processes that are killed. */
 @Command(
         name = "limit",
-        description = {
-            "Have the tasks of many clients share one limit; kill -9 workers and the coordinator in turn.",
-            "Exit code 0 only if a witness outside never saw more at once, and every client got its results."
-        })
+        description = {"Checks that a concurrency limit holds during crashes.", "The tasks of many clients share one limit, while workers and the coordinator are killed alternately with SIGKILL.", "The exit code is 0 only if an external observer never saw the limit exceeded and every client received its results."})
 public final class LimitCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--clients", description = "Sessions, each with a graph of its own. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--clients", description = "Sets the number of client sessions, each of which submits one graph. Default: ${DEFAULT-VALUE}.")
     private int clients = 16;
 
-    @Option(names = "--tasks", description = "Tasks of each client. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--tasks", description = "Sets the number of tasks per client. Default: ${DEFAULT-VALUE}.")
     private int tasks = 50;
 
-    @Option(names = "--limit", description = "How many may run at once. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--limit", description = "Sets the maximum number of tasks that may run concurrently. Default: ${DEFAULT-VALUE}.")
     private int limit = 3;
 
-    @Option(names = "--task-millis", description = "How long each task takes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--task-millis", description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int millis = 100;
 
     @Option(
             names = "--kills",
-            description = "How often a worker is killed, and then the coordinator. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many times a worker and then the coordinator are killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--timeout-seconds", description = "How long all may take. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

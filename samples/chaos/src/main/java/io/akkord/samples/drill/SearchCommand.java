@@ -10,21 +10,16 @@ import picocli.CommandLine.Option;
 /** The search over parameters on processes that are killed. */
 @Command(
         name = "search",
-        description = {
-            "Find the best of many candidates by a graph that gives up bad ones early; kill -9 all processes at once again and"
-                    + " again.",
-            "Exit code 0 only if the winner is that of a search without kills, and nothing ran again whose result was safe."
-        })
+        description = {"Runs a search with early stopping that survives crashes.", "A graph finds the best of many candidates and discards poor candidates early. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if an uninterrupted search has the same winner and no task with a durable result ran again."})
 public final class SearchCommand extends GrowingCommand {
 
-    @Option(names = "--candidates", description = "Candidates that there are. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--candidates", description = "Sets the number of candidates. Default: ${DEFAULT-VALUE}.")
     private int candidates = 200;
 
     @Option(
             names = "--data",
             paramLabel = "NAME",
-            description =
-                    "Search for the best vector machine on digits, wine or breast-cancer. Default: made-up candidates.")
+            description = "Tunes a support vector machine on this dataset: digits, wine or breast-cancer. By default, the candidates are synthetic.")
     private Optional<String> data = Optional.empty();
 
     public SearchCommand(Terminal terminal) {

@@ -16,26 +16,23 @@ import picocli.CommandLine.Option;
 /** The drill of workflows as a command. */
 @Command(
         name = "orders",
-        description = {
-            "Run orders as sagas with an approval, a child and cancellations, while processes are killed and changed code is deployed. A PostgreSQL server comes with the sample.",
-            "The exit code is 0 only if a ledger outside has each step under one token, and every order has ended as it should."
-        })
+        description = {"Runs order workflows through crashes and deployments.", "Each order is a saga with an approval and a child workflow, and some orders are cancelled. Meanwhile, processes are killed and changed code is deployed. The sample includes a PostgreSQL server.", "The exit code is 0 only if an external ledger shows a single idempotency token for each step and every order has its expected outcome."})
 public final class OrdersCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--orders", description = "How many orders there are. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--orders", description = "Sets the number of orders. Default: ${DEFAULT-VALUE}.")
     private int orders = 200;
 
     @Option(
             names = "--kills",
-            description = "How often a worker or the coordinator is killed. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many times a worker or the coordinator is killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
-    @Option(names = "--deploys", description = "How often the code is changed. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--deploys", description = "Sets how many times changed code is deployed. Default: ${DEFAULT-VALUE}.")
     private int deploys = 3;
 
-    @Option(names = "--timeout-seconds", description = "How long all may take. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 1800;
 
     @Mixin

@@ -19,29 +19,25 @@ import picocli.CommandLine.Option;
 /** The drill of streams as a command. */
 @Command(
         name = "clicks",
-        description = {
-            "Add up a stream of clicks on a cluster of processes, kill these, and check that each click counts once.",
-            "The same program then runs over the same clicks in files."
-        })
+        description = {"Checks that a stream counts each click exactly once.", "The stream sums clicks on a local cluster whose processes are killed. The same program then processes the same clicks from files."})
 public final class ClicksCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
     @Option(
             names = "--kafka",
-            description = "From topic to topic of a real broker, which Maven fetches. Default: from files to files.")
+            description = "Reads and writes topics on a real Kafka broker, which Maven downloads. By default, the stream reads and writes files.")
     private boolean kafka;
 
-    @Option(names = "--minutes", description = "How long clicks come, at least. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--minutes", description = "Sets the minimum time for which clicks are produced, in minutes. Default: ${DEFAULT-VALUE}.")
     private int minutes = 1;
 
     @Option(
             names = "--kills",
-            description =
-                    "In turn of every process, a worker, the coordinator and the broker. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of kills. The target rotates through all processes, a worker, the coordinator and the broker. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
-    @Option(names = "--rate", description = "Clicks in a second. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rate", description = "Sets the number of clicks per second. Default: ${DEFAULT-VALUE}.")
     private int rate = 2_000;
 
     @Mixin

@@ -20,12 +20,7 @@ import picocli.CommandLine.Option;
 /** The upgrade drill as a command. */
 @Command(
         name = "upgrade",
-        description = {
-            "Roll a cluster from another build to this one while a stream runs and clients of both run graphs: node by node up to the last"
-                    + " old one, back, and forward to the end. A PostgreSQL server comes with the sample.",
-            "Exit code 0 only if the stream and every graph gave the right result, nothing that was recorded ran again, the commands of"
-                    + " both builds worked, and no log tells of a message that was not understood."
-        })
+        description = {"Tests a rolling upgrade and a rollback between two builds.", "The command upgrades all nodes but one, rolls them back, and then upgrades all nodes. Meanwhile, a stream runs and clients of both builds submit graphs. The sample includes a PostgreSQL server.", "The exit code is 0 only if all results are correct, no recorded task ran again, the commands of both builds worked, and no node logged an unreadable message."})
 public final class UpgradeCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -34,14 +29,14 @@ public final class UpgradeCommand implements Callable<Integer> {
             names = "--from",
             required = true,
             paramLabel = "PATH",
-            description = "The former build: its script akkord, its installation, or its checkout, which is built.")
+            description = "Specifies the older build as the path of its akkord script, its installation or its built checkout.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path from;
 
-    @Option(names = "--to", paramLabel = "PATH", description = "The newer build, likewise. Default: this one.")
+    @Option(names = "--to", paramLabel = "PATH", description = "Specifies the newer build in the same way as --from. Default: this build.")
     private Optional<Path> to = Optional.empty();
 
-    @Option(names = "--timeout-seconds", description = "How long all may take. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

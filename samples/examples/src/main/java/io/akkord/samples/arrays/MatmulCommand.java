@@ -8,16 +8,13 @@ import picocli.CommandLine.Option;
 /** The product of matrices as a command. */
 @Command(
         name = "matmul",
-        description = {
-            "Multiply two random matrices in chunks, and check the result against a direct product in this JVM.",
-            "The digest of the result is the same for any number of workers, and after one is killed."
-        })
+        description = {"Multiplies two random matrices in chunks.", "The result is checked against a direct multiplication in this JVM. Its digest is the same for any number of workers, even if a worker is killed."})
 public final class MatmulCommand extends ArraySampleCommand {
 
-    @Option(names = "--n", description = "Rows and columns. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--n", description = "Sets the number of rows and columns of each matrix. Default: ${DEFAULT-VALUE}.")
     private int n = 2048;
 
-    @Option(names = "--block", description = "Rows and columns of a chunk. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--block", description = "Sets the number of rows and columns of each chunk. Default: ${DEFAULT-VALUE}.")
     private int block = 512;
 
     public MatmulCommand(Terminal terminal) {

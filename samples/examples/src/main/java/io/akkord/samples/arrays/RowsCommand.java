@@ -8,15 +8,12 @@ import picocli.CommandLine.Option;
 
 /** A sample on a tall matrix as a command. */
 @Command(
-        description = {
-            "Compute with chunked arrays on worker processes, and check the results.",
-            "The digest of the results is the same for any number of workers, and after one is killed."
-        })
+        description = {"Computes with a chunked matrix and checks the results.", "The digest of the results is the same for any number of workers, even if a worker is killed."})
 public final class RowsCommand extends ArraySampleCommand {
 
     private final IntFunction<ArraySample> maker;
 
-    @Option(names = "--rows", description = "Rows of the matrix. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rows", description = "Sets the number of rows of the matrix. Default: ${DEFAULT-VALUE}.")
     private int rows = 1_000_000;
 
     private RowsCommand(Terminal terminal, IntFunction<ArraySample> maker) {

@@ -18,11 +18,7 @@ import picocli.CommandLine.Option;
 /** The demonstration: the image pipeline over a folder of images, or over a thousand photographs, whatever is killed. */
 @Command(
         name = "demo",
-        description = {
-            "Make line drawings of many images, as one durable graph; with --kill, though a process dies in the middle.",
-            "Each image: read, half as bright, grey, edges, 100 x 100, save. The digest on standard output is that of all"
-                    + " results: it is the same whatever is killed."
-        })
+        description = {"Turns images into line drawings in one durable graph.", "The graph reads each image, halves its brightness, converts it to grayscale, detects its edges, resizes it to 100 x 100 pixels and saves it.", "A digest of all results is printed to standard output. The digest stays the same if you kill a process with --kill."})
 public final class DemoCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -30,16 +26,16 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--in",
             paramLabel = "DIR",
-            description = "Your images: JPEG, PNG, TIFF, BMP or WebP. Default: photographs.")
+            description = "Specifies a directory of JPEG, PNG, TIFF, BMP or WebP images. Default: the bundled photographs.")
     private @Nullable Path in;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go. Default: beside the journal.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Sets the output directory. Default: a directory next to the journal.")
     private @Nullable Path out;
 
-    @Option(names = "--images", paramLabel = "N", description = "Without --in, how many. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--images", paramLabel = "N", description = "Sets the number of images to process if --in is not specified. Default: ${DEFAULT-VALUE}.")
     private int images = 1000;
 
-    @Option(names = "--kill", description = "Kill -9 in the middle: none, worker or coordinator.")
+    @Option(names = "--kill", description = "Selects the process to kill with SIGKILL during the run: none, worker or coordinator.")
     private Kill kill = Kill.NONE;
 
     @Mixin

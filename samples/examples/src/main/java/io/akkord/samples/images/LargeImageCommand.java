@@ -18,10 +18,7 @@ import picocli.CommandLine.Option;
 /** Filters over a large image as a command. */
 @Command(
         name = "large-image",
-        description = {
-            "Blur, sharpen and brighten a large image in chunks that overlap, into a file, and check parts of it.",
-            "Memory stays bounded: try it with AKKORD_JAVA_OPTS=-Xmx512m."
-        })
+        description = {"Filters a large image in overlapping chunks.", "The sample blurs, sharpens and brightens the image, writes it to a file, and checks parts of the result.", "Memory usage stays bounded, as you can see by setting AKKORD_JAVA_OPTS=-Xmx512m."})
 public final class LargeImageCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -30,13 +27,13 @@ public final class LargeImageCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--side", description = "Rows and columns. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--side", description = "Sets the width and height of the image, in pixels. Default: ${DEFAULT-VALUE}.")
     private int side = 20_000;
 
-    @Option(names = "--chunk", description = "Rows and columns of a chunk. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--chunk", description = "Sets the width and height of each chunk, in pixels. Default: ${DEFAULT-VALUE}.")
     private int chunk = 2000;
 
-    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
     private int workers;
 
     @Mixin

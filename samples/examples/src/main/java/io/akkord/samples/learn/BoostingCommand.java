@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 /** {@link BoostedTable} as a command. */
 @Command(
         name = "boosting",
-        description = "Tell benign from malignant tumours in a table by boosted trees, and save the model.")
+        description = {"Trains boosted trees on a table and saves the model.", "The model classifies tumors as benign or malignant."})
 public final class BoostingCommand extends TrainingCommand {
 
     public BoostingCommand(Terminal terminal) {

@@ -31,23 +31,19 @@ import picocli.CommandLine.Option;
 /** {@link Digits} on processes that are killed. */
 @Command(
         name = "digits",
-        description = {
-            "Train a convolutional network on five folds of handwritten digits; kill -9 all processes meanwhile. The digest of the"
-                    + " weights is the same with any kills and workers.",
-            "Exit code 0 only if each kill hit the training, and nothing ran again whose result was safe."
-        })
+        description = {"Trains a convolutional network while processes crash.", "The network is trained on five folds of handwritten digits, and all processes are killed with SIGKILL during training. The digest of the weights is the same for any number of kills and workers.", "The exit code is 0 only if each kill interrupted the training and no task with a durable result ran again."})
 public final class DigitsCommand implements Callable<Integer> {
     private static final double NANOS_A_SECOND = 1e9;
 
     private final Terminal terminal;
 
-    @Option(names = "--kills", description = "How often everything is killed. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--kills", description = "Sets how many times all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--epochs", description = "Passes over the digits. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--epochs", description = "Sets the number of passes over the training data. Default: ${DEFAULT-VALUE}.")
     private int epochs = Digits.NETWORK.epochs();
 
     @Mixin

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@link PhotographClasses} as a command. */
 @Command(
         name = "photographs",
-        description = "Sort photographs into classes by their features and a forest, and save the model.")
+        description = {"Trains an image classifier and saves the model.", "The sample extracts features from photographs and fits a random forest to them."})
 public final class PhotographsCommand extends TrainingCommand {
 
     private static final int VARIANTS = 20;
@@ -26,9 +26,7 @@ public final class PhotographsCommand extends TrainingCommand {
     @Option(
             names = "--in",
             paramLabel = "DIR",
-            description =
-                    "Has a folder of images for each class. Default: five photographs, each turned, cut and tinted in "
-                            + VARIANTS + " ways.")
+            description = "Specifies a directory with one subdirectory of images per class. Default: five photographs, each rotated, cropped and tinted in " + VARIANTS + " ways.")
     private @Nullable Path in;
 
     public PhotographsCommand(Terminal terminal) {

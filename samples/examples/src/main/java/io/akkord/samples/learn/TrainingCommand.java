@@ -24,7 +24,7 @@ abstract class TrainingCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the sample's data and the folder model go. Default: the run's directory.")
+            description = "Sets the directory for the sample's data and for the subdirectory named model. Default: the directory of the run.")
     private @Nullable Path out;
 
     @Mixin

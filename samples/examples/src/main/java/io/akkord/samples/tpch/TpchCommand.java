@@ -30,43 +30,40 @@ import picocli.CommandLine.Option;
 /** The queries of TPC-H on worker processes, beside plain DuckDB. */
 @Command(
         name = "tpch",
-        description = {
-            "Run the 22 queries of TPC-H, and compare answers and processor time with those of DuckDB in one thread, on the same files.",
-            "The time is that of all processes, with planning and compiling. Exit code 0 only if all answers are right."
-        })
+        description = {"Runs the 22 TPC-H queries.", "Results and processor time are compared with single-threaded DuckDB on the same files. Processor time covers all processes and includes planning and compilation.", "The exit code is 0 only if all results are correct."})
 public final class TpchCommand implements Callable<Integer> {
     private static final double LEAST_SCALE = 0.001;
 
     private final Terminal terminal;
 
-    @Option(names = "--scale", description = "1 has six million line items. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--scale", description = "Sets the scale factor. A factor of 1 generates six million line items. Default: ${DEFAULT-VALUE}.")
     private double scale = 1;
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--kills", description = "So many queries lose all processes half way. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--kills", description = "Sets the number of queries during which all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
-    @Option(names = "--warm", description = "Rounds of all queries before the measured one. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--warm", description = "Sets how many times all queries run before the measurement. Default: ${DEFAULT-VALUE}.")
     private int warm;
 
-    @Option(names = "--only", split = ",", paramLabel = "NUMBER", description = "Which queries. Default: all.")
+    @Option(names = "--only", split = ",", paramLabel = "NUMBER", description = "Selects queries by number. Default: all.")
     private List<Integer> only = IntStream.rangeClosed(1, Tpch.QUERIES).boxed().toList();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the tables are generated and kept. Default: in .akkord/data.")
+            description = "Sets the directory in which the input data is generated and kept. Default: a directory in .akkord/data.")
     private @Nullable Path data;
 
-    @Option(names = "--partition-bytes", description = "What one task reads. Default: that of tables.")
+    @Option(names = "--partition-bytes", description = "Sets the number of bytes that each task reads. Default: the default partition size of tables.")
     private @Nullable Long partitionBytes;
 
     @Option(
             names = "--java-option",
             paramLabel = "OPTION",
-            description = "For the nodes, such as -Xmx8g. May be repeated.")
+            description = "Passes a JVM option, such as -Xmx8g, to the nodes. This option can be repeated.")
     private List<String> javaOptions = List.of();
 
     @Mixin

@@ -26,25 +26,22 @@ import picocli.CommandLine.Option;
 /** The word count as a command. */
 @Command(
         name = "words",
-        description = {
-            "Count the words of a folder of text files, in this JVM or on a running cluster.",
-            "Workers read the files themselves: on other machines they need the folder under the same path."
-        })
+        description = {"Counts the words in a directory of text files.", "The sample runs in this JVM or on an existing cluster. Workers read the files directly, so the directory must have the same path on every worker's machine."})
 public final class WordsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--in", paramLabel = "DIR", description = "The folder. Default: texts that come with the samples.")
+    @Option(names = "--in", paramLabel = "DIR", description = "Specifies the input directory. Default: the bundled sample texts.")
     private @Nullable Path in;
 
-    @Option(names = "--top", description = "How many of the most frequent words. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--top", description = "Sets how many of the most frequent words are printed. Default: ${DEFAULT-VALUE}.")
     private int top = 10;
 
     @Option(
             names = "--cluster",
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Coordinators of a running cluster. Default: none, the work is done in this JVM.")
+            description = "Specifies the coordinators of a running cluster. By default, the sample runs in this JVM.")
     private List<String> cluster = new ArrayList<>();
 
     @Mixin

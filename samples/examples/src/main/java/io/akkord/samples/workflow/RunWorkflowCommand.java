@@ -30,42 +30,36 @@ import picocli.CommandLine.Parameters;
 /** Runs a recorded workflow as a command. */
 @Command(
         name = "run-workflow",
-        description = {
-            "Run a workflow in WfFormat 1.4 or 1.5 on worker processes, with synthetic work of the recorded run times and"
-                    + " results of the recorded sizes, both scaled.",
-            "A Standard Task Graph or Dask-style file will do as well. Exit code 0 only if all results are right."
-        })
+        description = {"Runs a workflow file with synthetic tasks.", "The tasks run on worker processes and imitate the recorded run times and result sizes, which can be scaled. The supported formats are WfFormat 1.4 and 1.5, Standard Task Graph, and Dask-style graphs.", "The exit code is 0 only if all results are correct."})
 public final class RunWorkflowCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FILE", description = "The workflow.")
+    @Parameters(paramLabel = "FILE", description = "Specifies the workflow file.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
-    @Option(names = "--scale", description = "Factor for run times and sizes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--scale", description = "Multiplies run times and result sizes by this factor. Default: ${DEFAULT-VALUE}.")
     private double scale = 0.01;
 
-    @Option(names = "--file-scale", description = "Factor for sizes. Default: that of --scale.")
+    @Option(names = "--file-scale", description = "Multiplies result sizes by this factor instead. Default: the value of --scale.")
     private @Nullable Double fileScale;
 
-    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Tasks that each runs at a time. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 1;
 
     @Option(
             names = "--work",
             paramLabel = "HOW",
-            description =
-                    "compute: have a processor for the run time, the default; sleep: wait for as long, as if there"
-                            + " were enough processors.")
+            description = "Selects how tasks spend their run time. With compute, the default, they keep a processor busy. With sleep, they wait, which imitates a machine with enough processors.")
     private Work.Pace pace = Work.Pace.COMPUTE;
 
-    @Option(names = "--hints", description = "Tell the scheduler run times and sizes beforehand.")
+    @Option(names = "--hints", description = "Passes the run times and result sizes to the scheduler in advance.")
     private boolean hints;
 
     @Mixin

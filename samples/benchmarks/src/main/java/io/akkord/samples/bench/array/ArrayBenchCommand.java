@@ -23,10 +23,7 @@ import picocli.CommandLine.Spec;
 /** The benchmark of arrays as a command. */
 @Command(
         name = "array",
-        description = {
-            "Measure chunked arrays: seconds from compute to the number at the client, median of the runs.",
-            "Products are compared with one direct call of OpenBLAS with a thread for each processor (ratioToDirect)."
-        })
+        description = {"Measures operations on chunked arrays.", "The report shows the median time from the call of compute until the client has the result.", "The field ratioToDirect compares matrix products with a direct OpenBLAS call that uses one thread per processor."})
 public final class ArrayBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -38,25 +35,25 @@ public final class ArrayBenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Which cases: mean, transpose, chain, matmul, matmul-float, svd. Default: all.")
+            description = "Selects cases from mean, transpose, chain, matmul, matmul-float and svd. Default: all.")
     private List<String> only = List.of();
 
-    @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--runs", description = "Sets the number of measured runs of each case. Default: ${DEFAULT-VALUE}.")
     private int runs = 5;
 
-    @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--warm", description = "Sets the number of unmeasured warm-up runs. Default: ${DEFAULT-VALUE}.")
     private int warm = 3;
 
-    @Option(names = "--scale", description = "Divides all sides, for a quick look. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--scale", description = "Divides the array dimensions by this number for a quicker run. Default: ${DEFAULT-VALUE}.")
     private int scale = 1;
 
-    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
     private int workers = 0;
 
-    @Option(names = "--runs-in", hidden = true, paramLabel = "DIR", description = "Where runs keep their files.")
+    @Option(names = "--runs-in", hidden = true, paramLabel = "DIR", description = "Sets the directory in which runs keep their files.")
     private @Nullable Path runsIn;
 
-    @Option(names = "--json", description = "Print the outcomes as JSON, one a line.")
+    @Option(names = "--json", description = "Prints the results as JSON, with one object per line.")
     private boolean json;
 
     public ArrayBenchCommand(Terminal terminal) {

@@ -33,17 +33,14 @@ import picocli.CommandLine.Option;
 /** The benchmark of bags as a command. Its value, also for peers, is the sum of the five greatest counts in {@code words/00.txt}. */
 @Command(
         name = "bag",
-        description = {
-            "Measure a word count, by frequencies and by reduceByKey: seconds from the file to the five most frequent words, median of the runs.",
-            "Exit code 0 only if all answers are right."
-        })
+        description = {"Measures a word count on a bag.", "Words are counted both with frequencies and with reduceByKey. The report shows the median time to read the text and find its five most frequent words.", "The exit code is 0 only if all results are correct."})
 public final class BagBenchCommand implements Callable<Integer> {
     private static final String CASE = "words";
     private static final int TOP = 5;
 
     private final Terminal terminal;
 
-    @Option(names = "--megabytes", description = "Size of the text. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--megabytes", description = "Sets the size of the text, in megabytes. Default: ${DEFAULT-VALUE}.")
     private int megabytes = 200;
 
     @Mixin

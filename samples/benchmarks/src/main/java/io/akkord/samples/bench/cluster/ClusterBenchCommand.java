@@ -17,26 +17,22 @@ import picocli.CommandLine.Option;
 /** The benchmark of a cluster with many real workers. */
 @Command(
         name = "cluster",
-        description = {
-            "Measure a cluster of many real workers on this machine.",
-            "Workers of one slot share a few JVMs. They join, run a merge and an exchange, and then stay idle. The command fails if a"
-                    + " result is wrong or a living worker was lost."
-        })
+        description = {"Measures a cluster of many real workers on this machine.", "The workers have one slot each and share a few JVMs. They join, run a merge and a shuffle, and then stay idle. The command fails if a result is wrong or a live worker is declared lost."})
 public final class ClusterBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--workers", description = "Worker nodes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker nodes. Default: ${DEFAULT-VALUE}.")
     private int workers = 20;
 
     @Option(
             names = "--kill",
-            description = "Workers to kill at once in the middle of a second exchange. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of workers that are killed together during a second shuffle. Default: ${DEFAULT-VALUE}.")
     private int kill;
 
     @Option(
             names = "--idle-seconds",
-            description = "Length of the idle period, whose second half is measured. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the length of the idle period, in seconds. Only its second half is measured. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds = 60;
 
     @Mixin

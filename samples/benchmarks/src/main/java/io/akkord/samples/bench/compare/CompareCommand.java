@@ -26,50 +26,44 @@ import picocli.CommandLine.Option;
 /** Peers and ours in turn, as a command. */
 @Command(
         name = "compare",
-        description = {
-            "Measure other runtimes and this one in turn, the same graphs on as many processes, and print the ratios: how"
-                    + " many times better ours is. Durability none, as the peers have none.",
-            "The peers are scripts for Dask in a folder of their own, whose README says what to install."
-        })
+        description = {"Compares Akkord with Dask on the same graphs.", "The systems run alternately with the same number of processes, and a ratio above 1 means that Akkord performs better. Akkord runs without a journal, because Dask has none.", "The README in the directory of the Dask scripts lists what to install."})
 public final class CompareCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final Function<Terminal, CommandLine> benchmarks;
 
-    @Option(names = "--peers", paramLabel = "DIR", description = "Folder of the peers. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--peers", paramLabel = "DIR", description = "Specifies the directory of the Dask scripts. Default: ${DEFAULT-VALUE}.")
     private Path peers = Path.of("..", "shared", "peers");
 
-    @Option(names = "--python", description = "Python that has the peers' packages. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--python", description = "Selects the Python interpreter that has the packages of the other systems. Default: ${DEFAULT-VALUE}.")
     private String python = "/usr/bin/python3";
 
     @Option(
             names = "--only",
             split = ",",
-            description =
-                    "Some of merge, tree, stencil, latency, metg, images. Default: all but metg, which takes minutes,"
-                            + " and images, which needs the peers' data.")
+            description = "Selects cases from merge, tree, stencil, latency, metg and images. By default all cases run except metg, which takes minutes, and images, which needs the input data of the scripts.")
     private List<String> only = new ArrayList<>(List.of("merge", "tree", "stencil", "latency"));
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "${env:PEERS_DATA}",
-            description = "Folder of the peers' data. Default: PEERS_DATA, or data in the peers' folder.")
+            description = "Specifies the directory with the input data of the scripts. Default: PEERS_DATA, or the subdirectory data of --peers.")
     private @Nullable Path data;
 
-    @Option(names = "--tasks", description = "Tasks of a merge. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--tasks", description = "Sets the number of tasks in the merge case. Default: ${DEFAULT-VALUE}.")
     private int tasks = 10_000;
 
-    @Option(names = "--depth", description = "Levels of the tree below its root. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--depth", description = "Sets the number of levels below the root in the tree case. Default: ${DEFAULT-VALUE}.")
     private int depth = 12;
 
-    @Option(names = "--steps", description = "Steps of the stencil. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--steps", description = "Sets the number of steps in the stencil case. Default: ${DEFAULT-VALUE}.")
     private int steps = 100;
 
-    @Option(names = "--rounds", description = "How often each is measured, in turn. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rounds", description = "Sets how many times each system is measured. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
-    @Option(names = "--warm-seconds", description = "Unmeasured runs of ours first. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--warm-seconds", description = "Sets the length of Akkord's warm-up, in seconds. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 5;
 
     @Mixin

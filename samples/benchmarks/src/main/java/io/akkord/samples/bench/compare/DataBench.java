@@ -16,19 +16,19 @@ import picocli.CommandLine.Option;
 public final class DataBench {
     private static final double NANOS_A_SECOND = 1e9;
 
-    @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--runs", description = "Sets the number of measured runs of each case. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
-    @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--warm", description = "Sets the number of unmeasured warm-up runs. Default: ${DEFAULT-VALUE}.")
     private int warm = 1;
 
-    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
     private int workers;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the files are generated and kept. Default: in .akkord/data.")
+            description = "Sets the directory in which the input data is generated and kept. Default: a directory in .akkord/data.")
     private @Nullable Path data;
 
     public DataBench() {

@@ -26,10 +26,10 @@ public final class DataPeers {
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "Measure other systems first, by the scripts in this folder.")
+            description = "Measures other systems first, using the scripts in this directory.")
     private @Nullable Path peers;
 
-    @Option(names = "--python", description = "Python that has the peers' packages. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--python", description = "Selects the Python interpreter that has the packages of the other systems. Default: ${DEFAULT-VALUE}.")
     private String python = "python3";
 
     /** Spark, Dask and pandas, whose answers must be ours. */

@@ -32,12 +32,7 @@ import picocli.CommandLine.Option;
 /** The guard against becoming slower, as a command. */
 @Command(
         name = "guard",
-        description = {
-            "Measure a few graphs in this JVM, each in turn with a calibration loop, and compare the ratios with recorded"
-                    + " ones: no time is compared with a time of another machine or another day.",
-            "With --against, run benchmarks of this build and of another one in pairs instead, which suits a noisy machine.",
-            "Exit code 1 if the runtime has become slower than --allow says."
-        })
+        description = {"Checks this build for performance regressions.", "A few graphs run in this JVM, alternating with a calibration loop. Their speeds relative to the loop are compared with recorded ratios, so no absolute times from other machines or days are needed.", "With --against, the command instead runs benchmarks of two builds in pairs, which suits a noisy machine.", "The exit code is 1 if the runtime is slower than --allow permits."})
 public final class GuardCommand implements Callable<Integer> {
 
     private static final int CALIBRATION_WARM = 20;
@@ -46,36 +41,34 @@ public final class GuardCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow",
-            description =
-                    "Least share of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5; with --against 0.95.")
+            description = "Sets the lowest acceptable fraction of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5, or 0.95 with --against.")
     private @Nullable Double allow;
 
-    @Option(names = "--rounds", description = "How often each is measured. Default: 15; with --against 6.")
+    @Option(names = "--rounds", description = "Sets how many times each benchmark is measured. Default: 15, or 6 with --against.")
     private @Nullable Integer rounds;
 
     @Option(
             names = "--warm-seconds",
-            description = "Unmeasured runs of each first. Default: 6; with --against that of each benchmark.")
+            description = "Sets the length of each warm-up, in seconds. Default: 6, or each benchmark's own default with --against.")
     private @Nullable Integer warmSeconds;
 
     @Option(
             names = "--against",
             paramLabel = "CHECKOUT",
-            description = "A built checkout or an installation to compare with.")
+            description = "Specifies a built checkout or an installation to compare with.")
     private @Nullable Path against;
 
     @Option(
             names = "--only",
             split = ",",
             paramLabel = "FIGURE",
-            description = "With --against: some of merge, submit, metg and graphs. Default: all.")
+            description = "Selects benchmarks from merge, submit, metg and graphs. This option requires --against. Default: all.")
     private List<PairedFigure> only = new ArrayList<>();
 
     @Option(
             names = "--with",
             paramLabel = "OPTION",
-            description =
-                    "With --against: an option for the benchmarks of both builds, as in --with=--runs=3; repeatable.")
+            description = "Passes an option to the benchmarks of both builds, as in --with=--runs=3. This option requires --against and can be repeated.")
     private List<String> with = new ArrayList<>();
 
     @Mixin

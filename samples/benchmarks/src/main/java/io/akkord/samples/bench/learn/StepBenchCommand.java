@@ -34,9 +34,7 @@ import picocli.CommandLine.Option;
 /** What a second worker brings to a network, and what it costs to cut a step into tasks. */
 @Command(
         name = "network",
-        description =
-                "Measure a step of a convolutional network: whole on one worker process, and in two shards on one and on two;"
-                        + " and the overhead, a step in two shards that has next to nothing to compute. Medians of the runs.")
+        description = {"Measures a training step of a convolutional network.", "The step runs unsharded on one worker process, and in two shards on one and on two workers. A sharded step with almost no computation shows the overhead. All times are medians."})
 public final class StepBenchCommand implements Callable<Integer> {
     private static final Layout IMAGES = Layout.ofShape(3, 16, 16);
     private static final int BATCHES = 4;
@@ -54,13 +52,13 @@ public final class StepBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--batch", description = "Images of 3 x 16 x 16 in a step. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--batch", description = "Sets the number of images (3 x 16 x 16) in each step. Default: ${DEFAULT-VALUE}.")
     private int batch = 128;
 
-    @Option(names = "--epochs", description = "Of " + BATCHES + " steps each, in a run. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--epochs", description = "Sets the number of epochs in each run. An epoch has " + BATCHES + " steps. Default: ${DEFAULT-VALUE}.")
     private int epochs = 8;
 
-    @Option(names = "--runs", description = "After one that warms up. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--runs", description = "Sets the number of measured runs, which follow one warm-up run. Default: ${DEFAULT-VALUE}.")
     private int runs = 3;
 
     @Mixin

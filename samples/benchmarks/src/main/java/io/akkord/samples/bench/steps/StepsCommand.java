@@ -29,53 +29,45 @@ import picocli.CommandLine.Option;
 /** The comparison of durable steps with DBOS, as a command. */
 @Command(
         name = "steps",
-        description = {
-            "Measure durable steps on LevelDB and on PostgreSQL, in turn with DBOS on the same PostgreSQL: one named graph"
-                    + " with one effect, and a workflow of many effects in a row.",
-            "Each system runs in a plain JVM of its own. Maven fetches DBOS. It takes about ten minutes."
-        })
+        description = {"Compares the latency of durable steps with DBOS.", "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL server. The cases are a named graph with one effect and a workflow with many sequential effects.", "Each system runs in its own JVM, and Maven downloads DBOS. The benchmark takes about ten minutes."})
 public final class StepsCommand implements Callable<Integer> {
 
     private static final String DBOS = "dbos";
 
     private final Terminal terminal;
 
-    @Option(names = "--steps", description = "Effects of a workflow. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--steps", description = "Sets the number of effects in each workflow. Default: ${DEFAULT-VALUE}.")
     private int steps = 1000;
 
     @Option(
             names = "--rounds",
-            description =
-                    "Rounds of each measurement: a second of single effects, or one workflow. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of rounds in each measurement. A round runs either single effects for one second, or one workflow. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
     @Option(
             names = "--early-seconds",
-            description =
-                    "How long each JVM has run, with its start, before the early measurement. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds each JVM runs before the early measurement, including its startup. Default: ${DEFAULT-VALUE}.")
     private int earlySeconds = 15;
 
-    @Option(names = "--warm-seconds", description = "The same for the warm measurement. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--warm-seconds", description = "Sets how many seconds each JVM runs before the warm measurement, including its startup. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 150;
 
     @Option(
             names = "--postgresql",
             paramLabel = "URL",
-            description =
-                    "The JDBC URL of a database in which two schemas are created and dropped. The password is read from"
-                            + " AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs each commit.")
+            description = "Specifies the JDBC URL of a database in which two schemas are created and dropped. The password is read from AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs each commit.")
     private @Nullable String url;
 
-    @Option(names = "--postgresql-user", paramLabel = "NAME", description = "Its user. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--postgresql-user", paramLabel = "NAME", description = "Specifies the database user. Default: ${DEFAULT-VALUE}.")
     private String user = "akkord";
 
-    @Option(names = "--java-option", paramLabel = "OPTION", description = "An option for all three JVMs; repeatable.")
+    @Option(names = "--java-option", paramLabel = "OPTION", description = "Passes an option to all three JVMs. This option can be repeated.")
     private List<String> javaOptions = new ArrayList<>();
 
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "The folder of the peers' programs. Default: samples/benchmarks/peers of this checkout.")
+            description = "Specifies the directory with the benchmark programs of other systems. Default: samples/benchmarks/peers in this checkout.")
     private Path peers = Path.of(System.getenv().getOrDefault("AKKORD_LAUNCHER", "akkord"))
             .resolveSibling("samples/benchmarks/peers");
 

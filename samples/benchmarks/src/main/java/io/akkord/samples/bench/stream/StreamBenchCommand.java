@@ -23,24 +23,23 @@ import picocli.CommandLine.Option;
 /** The benchmark of streams as a command. */
 @Command(
         name = "stream",
-        description =
-                "Measure the rate and the latency of a stream from topic to topic of a real broker, which Maven fetches.")
+        description = {"Measures the throughput and latency of a Kafka stream.", "The stream reads one topic and writes another on a real broker, which Maven downloads."})
 public final class StreamBenchCommand implements Callable<Integer> {
 
     private static final int FEWEST_CLICKS = 300_000;
 
     private final Terminal terminal;
 
-    @Option(names = "--clicks", description = "That wait in the topic, for the rate. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--clicks", description = "Sets the number of clicks that are preloaded into the topic to measure throughput. Default: ${DEFAULT-VALUE}.")
     private long clicks = 6_000_000;
 
-    @Option(names = "--seconds", description = "For which clicks come, for the latency. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", description = "Sets for how many seconds clicks are produced to measure latency. Default: ${DEFAULT-VALUE}.")
     private int seconds = 40;
 
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "Measure other systems too, by the programs in this folder.")
+            description = "Also measures other systems, using the programs in this directory.")
     private @Nullable Path peers;
 
     @Mixin

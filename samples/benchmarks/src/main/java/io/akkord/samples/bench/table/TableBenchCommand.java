@@ -24,10 +24,7 @@ import picocli.CommandLine.Option;
 /** The benchmark of tables as a command. */
 @Command(
         name = "tables",
-        description = {
-            "Measure group-by, join and sort on CSV and Parquet, and a query of ten rows: seconds from the files to the answer, median of the runs.",
-            "Exit code 0 only if all answers are right."
-        })
+        description = {"Measures table queries on CSV and Parquet files.", "The cases are group-by, join, sort and a query of ten rows. The report shows the median time to read the files and compute the result.", "The exit code is 0 only if all results are correct."})
 public final class TableBenchCommand implements Callable<Integer> {
     private static final String TEN_ROWS = "ten-rows";
 
@@ -36,10 +33,10 @@ public final class TableBenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Cases with this in their names, such as csv, group-1m or ten-rows. Default: all.")
+            description = "Selects the cases whose names contain this string, such as csv, group-1m or ten-rows. Default: all.")
     private List<String> only = List.of("");
 
-    @Option(names = "--rows", description = "Rows of the large table. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rows", description = "Sets the number of rows in the large table. Default: ${DEFAULT-VALUE}.")
     private long rows = 10_000_000;
 
     @Mixin
