@@ -5,10 +5,10 @@ import type { Outcome, Wait } from "./present";
 import { act, ask, type Parameters } from "./source";
 
 export const ACTIONS = {
-  signal: { title: "Signal", effect: "This sends a value to the graph. A signal cannot be taken back." },
+  signal: { title: "Signal", effect: "This sends a value to the graph. A signal cannot be withdrawn." },
   retry: {
     title: "Retry",
-    effect: "Tasks that wait for their next try start now. A failed graph runs its failed tasks again.",
+    effect: "Tasks that are waiting for a retry start immediately. A failed graph runs its failed tasks again.",
   },
   pause: { title: "Pause", effect: "No further task is dispatched until the graph is resumed." },
   resume: { title: "Resume", effect: "A paused graph continues." },
@@ -127,11 +127,11 @@ function Fields({ action, waits }: { action: Action; waits: Wait[] }) {
           ))}
         </datalist>
         <label>
-          Value (a string as it is, anything else as JSON)
+          Value (plain text for a string, JSON for other types)
           <textarea name="value" rows={3} />
         </label>
         <label>
-          Type (needed if the graph does not wait for the signal yet)
+          Type (needed if the graph is not yet waiting for the signal)
           <input name="type" placeholder={waits.find((wait) => wait.signal === name)?.type} />
         </label>
       </>
@@ -147,7 +147,7 @@ function Fields({ action, waits }: { action: Action; waits: Wait[] }) {
       )}
       {action === "cancel" && (
         <label>
-          <input type="checkbox" name="force" /> End at once, without cleaning up
+          <input type="checkbox" name="force" /> Stop immediately, without cleaning up
         </label>
       )}
     </>
@@ -160,8 +160,8 @@ function Outcomes({ dryRun, total, entries }: Report) {
   return (
     <>
       <p role="status">
-        {dryRun ? "The dry run has checked" : "The action has reached"} {count(entries.length)} of{" "}
-        {plural(total, "graph")}.{dryRun && " Nothing was changed. Your rights are checked when you confirm."}
+        {dryRun ? "The dry run has checked" : "The action has processed"} {count(entries.length)} of{" "}
+        {plural(total, "graph")}.{dryRun && " Nothing was changed. Your permissions are checked when you confirm."}
       </p>
       <Figures
         figures={Object.fromEntries(

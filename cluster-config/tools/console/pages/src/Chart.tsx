@@ -20,7 +20,7 @@ export function Chart(props: { title: string; points: [number, number][]; text: 
     <div class="card">
       <h2>{title}</h2>
       {from === to ? (
-        <p class="quiet">A line appears when two rounds have been measured.</p>
+        <p class="quiet">The chart appears after two rounds have been measured.</p>
       ) : (
         <div class="chart">
           <small class="scale">

@@ -98,9 +98,9 @@ function AtMoment({ address, run }: { address: Address; run: Run }) {
         ))}
       </nav>
       <Slider run={run} at={at} follows={address.at === undefined} millis={asked.answer?.storedMillis} />
-      {follows && present.trouble && <Alert>What runs now is unknown: {present.trouble.message}.</Alert>}
+      {follows && present.trouble && <Alert>The current activity is unavailable: {present.trouble.message}.</Alert>}
       {isReport && page.isAnalysis && at < run.last && (
-        <p class="quiet">A report has this page only as of the last event.</p>
+        <p class="quiet">A report includes this page only as of the last event.</p>
       )}
       <Await asked={asked}>
         {(moment) => <page.Body address={address} run={run} moment={moment} activity={activity} />}

@@ -22,10 +22,12 @@ export function Await<T>({ asked, children }: { asked: Asked<T>; children: (answ
     <div aria-busy={asked.isStale}>
       {trouble && (
         <Alert>
-          {trouble.passes ? `Nothing new: ${trouble.message}. This page goes on by itself.` : sentence(trouble.message)}
+          {trouble.passes
+            ? `Updates are interrupted: ${trouble.message}. This page reconnects automatically.`
+            : sentence(trouble.message)}
         </Alert>
       )}
-      {answer === undefined ? !trouble && <p class="quiet">Reading…</p> : children(answer)}
+      {answer === undefined ? !trouble && <p class="quiet">Loading…</p> : children(answer)}
     </div>
   );
 }

@@ -40,12 +40,12 @@ async function lookUp(question: string, parameters: Parameters): Promise<unknown
   const words = given({ ...parameters, graph: undefined }).map(([name, value]) => ` ${name}=${value}`);
   const answer = (await report)[question + words.sort().join("")];
   if (answer === undefined) {
-    throw new Trouble("This report does not have it. “akkord console” shows all of a graph.", false);
+    throw new Trouble("This report does not include this data. Use “akkord console” to see the entire graph.", false);
   }
   return answer;
 }
 
-const SILENT = new Trouble("the console, or its cluster, does not answer", true);
+const SILENT = new Trouble("the console or its cluster does not answer", true);
 
 function url(question: string, parameters: Parameters): string {
   const key = new URLSearchParams(location.search).get("key") ?? "";

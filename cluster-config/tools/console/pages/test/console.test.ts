@@ -186,7 +186,7 @@ test("a graph that runs is listed, and its overview has the numbers of its statu
 
 test("a page says that the cluster is gone, and goes on by itself when it is back", async () => {
   await Promise.all([worker.end("SIGKILL"), coordinator.end("SIGKILL")]);
-  await page.getByText("This page goes on by itself").first().waitFor();
+  await page.getByText("This page reconnects automatically").first().waitFor();
   coordinator = await startCoordinator(coordinator.address.replace(/.*:/, ""));
   await Promise.all([
     startWorker().then((next) => {
@@ -195,7 +195,7 @@ test("a page says that the cluster is gone, and goes on by itself when it is bac
     program(coordinator.address, "Readings", directory, String(WORKFLOWS)),
   ]);
   await page.locator('h1 [data-state="FAILED"]').waitFor();
-  await page.getByText("This page goes on by itself").first().waitFor({ state: "hidden" });
+  await page.getByText("This page reconnects automatically").first().waitFor({ state: "hidden" });
   await showsCounts(await printed("status", "readings", "--cluster", coordinator.address));
 });
 
@@ -251,7 +251,7 @@ test("a viewer is refused each action", async () => {
     await visit(`graph=${graph}`);
     await button(action).click();
     await button("Confirm").click();
-    await sees(/vic may not .* needs the right submitter/);
+    await sees(/vic may not .* needs the role submitter/);
     await button("Close").click();
   }
   await dryRun("order-of-ada", "accept");
@@ -331,7 +331,7 @@ test("a stream is one row, and its page has rate, lag and watermark over time", 
   await inspect("Streams");
   await link("clicks").click();
   await isIn("RUNNING");
-  for (const name of [/^Records a second, now [1-9]/, /^Lag/, /^Watermark/]) {
+  for (const name of [/^Records per second, now [1-9]/, /^Lag/, /^Watermark/]) {
     await page.getByRole("img", { name }).waitFor();
   }
   await inspect("Stream");
@@ -400,7 +400,7 @@ test("a report has all pages and the slider, and asks nobody", async () => {
   await page.goto(`file://${file}`);
   for (const tab of [...PAGES, "What if"]) {
     await open(tab);
-    assert.equal(await page.getByText("does not have it").count(), 0, tab);
+    assert.equal(await page.getByText("does not include this data").count(), 0, tab);
   }
   await open("Failures");
   await page.getByRole("link", { name: `${ODD_TEXT}8` }).click();

@@ -106,8 +106,8 @@ class CoordinationTest extends InEverySession {
         assertThat(variable.compareAndSet(null, "other")).isFalse();
         assertThat(variable.compareAndSet(Set.of(1, 2), "text")).isTrue();
         assertThatThrownBy(session.coordination().variable(name, Long.class)::get)
-                .hasMessageContaining("java.lang.String and no java.lang.Long");
-        assertThatThrownBy(() -> variable.set(new byte[20_000])).hasMessageContaining("may have 16384");
+                .hasMessageContaining("java.lang.String, not a java.lang.Long");
+        assertThatThrownBy(() -> variable.set(new byte[20_000])).hasMessageContaining("the limit is 16384");
         variable.clear();
         assertThatThrownBy(() -> variable.await(SHORT)).isInstanceOf(WaitTimeoutException.class);
     }

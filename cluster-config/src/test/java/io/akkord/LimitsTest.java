@@ -177,7 +177,7 @@ class LimitsTest extends InEverySession {
                 Task.call(LimitsTest::waitFor, other, 1).withLimit(name, 1),
                 Task.call(LimitsTest::waitFor, name, 2).withLimit(other, 1));
 
-        assertThatThrownBy(() -> session.compute(crossed)).hasMessageContaining("the other way round");
+        assertThatThrownBy(() -> session.compute(crossed)).hasMessageContaining("in the opposite order");
     }
 
     public static int submitNext(String limit, boolean waits) {

@@ -188,7 +188,7 @@ class ReplayTest extends OnOneSlot {
     void anOperatorDeclaresADivergingCallTheSame() {
         GraphHandle<Integer> graph = stopped(
                 diverging(),
-                "calls ReplayTest.charge where an earlier try called ReplayTest.charge with other arguments");
+                "calls ReplayTest.charge where an earlier attempt called ReplayTest.charge with other arguments");
         Results.await(graph.resolveDivergence(GraphHandle.Resolution.SAME_CALL, "ada"));
         assertThat(graph.await()).isEqualTo(1);
         assertThat(LEDGER).containsExactly("first");

@@ -61,7 +61,7 @@ class SharedResultsTest extends InEverySession {
                 Graph.of(List.of(text.map(String::length).withKey("length"), later)), GraphOptions.DEFAULT);
         assertThat(Results.await(reader.result("length"))).isEqualTo(LARGE);
         Task<String> next = Task.call(String::repeat, "b", LARGE);
-        assertThatThrownBy(() -> session.publish(name, next)).hasMessageContaining("the name is taken");
+        assertThatThrownBy(() -> session.publish(name, next)).hasMessageContaining("the name is already used");
 
         session.unpublish(name);
         assertThat(Results.await(session.graphs(GraphFilter.ALL.withPrefix("published." + name))))
@@ -137,7 +137,7 @@ class SharedResultsTest extends InEverySession {
         assertThat(failure(session, "failing")).isInstanceOf(FileNotFoundException.class);
         assertThat(failure(session, "number")).hasMessageContaining("is a java.lang.Integer, not a java.lang.String");
 
-        assertThat(failure(session, "itself")).hasMessageContaining("the very graph");
+        assertThat(failure(session, "itself")).hasMessageContaining("the same graph that waits");
         Results.await(owner.cancel("enough"));
         assertThat(failure(session, "late")).isInstanceOf(GraphCancelledException.class);
     }

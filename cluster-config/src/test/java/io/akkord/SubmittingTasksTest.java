@@ -144,7 +144,7 @@ class SubmittingTasksTest extends OnOneSlot {
         Task<String> impatient = Task.call(
                 () -> Session.current().compute(Task.call(SubmittingTasksTest::never), Duration.ofMillis(300)));
         everywhere(session ->
-                assertThat(end(session.submit(impatient)).message().orElse("")).contains("no result within PT0.3S"));
+                assertThat(end(session.submit(impatient)).message().orElse("")).contains("no result within 300 ms"));
     }
 
     @Test

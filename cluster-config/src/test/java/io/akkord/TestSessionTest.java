@@ -67,7 +67,7 @@ class TestSessionTest {
         akkord.schedule("tick", Schedule.every("@hourly"), Task.literal(1));
 
         assertThatThrownBy(() -> akkord.compute(Task.awaiting("approved", Boolean.class)))
-                .hasMessageContaining("would wait for ever")
+                .hasMessageContaining("would wait forever")
                 .hasMessageContaining("approved");
     }
 

@@ -219,7 +219,7 @@ class TimersAndSignalsTest extends InEverySession {
         session.compute(name, Task.literal(1));
 
         assertThatThrownBy(() -> session.schedule(name, Schedule.every("@daily"), Task.literal(2)))
-                .hasMessageContaining("the name is taken");
+                .hasMessageContaining("the name is already used");
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ function Measured({ views, changes }: Pushed["cluster"]) {
         ]}
       />
       <Table
-        title="Membership, the latest first"
+        title="Membership changes, newest first"
         rows={changes}
         columns={[
           ["time", (change) => <time>{instant(change.millis)}</time>],
@@ -64,7 +64,7 @@ function Measured({ views, changes }: Pushed["cluster"]) {
         ]}
       />
       <Table
-        title="Settings that are not at their defaults"
+        title="Settings that differ from their defaults"
         rows={views.flatMap(({ node, settings }) => settings.map((setting) => ({ node, ...setting })))}
         columns={[
           ["node", (setting) => setting.node],

@@ -42,12 +42,12 @@ function Differences({ one, other }: { one: Profile; other: Profile }) {
   return (
     <>
       <Table
-        title="As a whole"
+        title="Totals"
         columns={columns}
         rows={[
           row("took", (profile) => profile.wallMicros),
           row("critical path", (profile) => profile.criticalPath.runMicros),
-          row("slots ran", (profile) => profile.runMicros),
+          row("slots busy", (profile) => profile.runMicros),
           row("slots idle", (profile) => profile.idleMicros),
           row("moved between workers", (profile) => profile.movedBytes, bytes),
           row("tasks", (profile) => profile.tasks, count),

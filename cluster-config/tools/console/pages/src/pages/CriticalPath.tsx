@@ -16,9 +16,9 @@ export function CriticalPath(view: View) {
               "tasks on it": count(path.tasks),
             }}
           />
-          <p>No number of slots makes the graph faster than its critical path.</p>
+          <p>Adding slots cannot make the graph faster than its critical path.</p>
           <Table
-            title="If this were twice as fast"
+            title="If an operation were twice as fast"
             rows={profile.twiceAsFast}
             columns={[
               ["operation", (each) => each.operation],

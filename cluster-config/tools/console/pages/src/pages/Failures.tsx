@@ -23,7 +23,7 @@ export function Failures(view: View) {
             }}
           />
           {view.activity && view.activity.retryingCount > 0 && <Pending activity={view.activity} />}
-          {failures.causeCount === 0 && <p class="empty">No task has failed for good.</p>}
+          {failures.causeCount === 0 && <p class="empty">No task has failed permanently.</p>}
           {failures.lostWorkers.length > 0 && (
             <p>Attempts were lost with the workers at {failures.lostWorkers.join(", ")}.</p>
           )}

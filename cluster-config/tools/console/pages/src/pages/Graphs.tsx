@@ -78,7 +78,7 @@ function Results({ found, address }: { found: Found; address: Address }) {
               <State state={state} /> {count(counts[state] ?? 0)}
             </button>
           ))}
-        {ticked.length === 1 && <span class="quiet">Tick a second graph to compare them.</span>}
+        {ticked.length === 1 && <span class="quiet">Select a second graph to compare them.</span>}
         {ticked.length === 2 && <a href={href({ one: ticked[0], other: ticked[1] })}>Compare</a>}
       </p>
       {found.unanswered > 0 && (
@@ -92,7 +92,7 @@ function Results({ found, address }: { found: Found; address: Address }) {
           <input
             type="checkbox"
             aria-label={`Compare ${graph}`}
-            title="Tick two graphs to compare them"
+            title="Select two graphs to compare them"
             checked={ticked.includes(graph)}
             onChange={() => tick(graph)}
           />
@@ -113,7 +113,7 @@ function Results({ found, address }: { found: Found; address: Address }) {
 function Nothing({ address }: { address: Address }) {
   return address.search || address.state || address.owner || address.minutes ? (
     <p class="empty">
-      No graph matches. If its history was pruned, <code>akkord status NAME</code> may still know how it ended.
+      No graph matches. If its history was pruned, <code>akkord status NAME</code> may still show its outcome.
     </p>
   ) : (
     <p class="empty">

@@ -10,7 +10,7 @@ const LOADER_AND_MODULE = /^[^(]*\/(?!0x)/;
 /** The log of the graph, or the log and the stack of one task. */
 export function Log({ run, task }: View & { task?: number }) {
   return (
-    <Restricted what="logs and stacks">
+    <Restricted what="logs and stack traces">
       <Lines graph={run.graph} task={task} />
     </Restricted>
   );
@@ -28,7 +28,7 @@ function Lines({ graph, task }: { graph: string; task?: number }) {
             .map((each) => (
               <div key={each.node}>
                 <h2>
-                  Stack on {each.node}, after {duration(1000 * each.ageMillis)} of try {each.try}
+                  Stack on {each.node}, after {duration(1000 * each.ageMillis)} of attempt {each.try}
                 </h2>
                 <pre>{each.stack?.map((frame) => `at ${frame.replace(LOADER_AND_MODULE, "")}`).join("\n")}</pre>
               </div>

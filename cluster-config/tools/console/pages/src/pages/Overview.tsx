@@ -45,7 +45,7 @@ export function Overview(view: View) {
       )}
       {moment.attemptsLost > 0 && (
         <p>
-          Attempts were lost, and begun again elsewhere: <a href={pageHref("timeline")}>see when</a>.
+          Attempts were lost and restarted on other workers: <a href={pageHref("timeline")}>see when</a>.
         </p>
       )}
       {run.hasImages && <Images />}

@@ -19,12 +19,15 @@ export function Pending({ activity }: { activity: Activity }) {
         columns={[
           ["task", ({ key, task }) => <TaskLink name={key} task={task} />],
           [
-            ">failed tries",
+            ">failed attempts",
             ({ failedTries, maxTries }) => count(failedTries) + (maxTries < ENDLESS ? ` of ${count(maxTries)}` : ""),
           ],
           ["last exception", (retry) => <code class="bad">{retry.exception}</code>],
           ["since", (retry) => <time>{second(retry.sinceMillis)}</time>],
-          ["next try", ({ nextTryMillis }) => (nextTryMillis ? <time>{second(nextTryMillis)}</time> : "under way")],
+          [
+            "next attempt",
+            ({ nextTryMillis }) => (nextTryMillis ? <time>{second(nextTryMillis)}</time> : "in progress"),
+          ],
         ]}
       />
       <RunningTable tasks={activity} />

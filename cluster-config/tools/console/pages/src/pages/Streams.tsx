@@ -44,7 +44,10 @@ export function StreamTable({ streams }: { streams: Stream[] }) {
           ),
         ],
         ["state", (stream) => <State state={stream.state} />],
-        ["records a second", (stream) => <Sparkline points={trend(stream, "rate")} label={told(stream.rate, rate)} />],
+        [
+          "records per second",
+          (stream) => <Sparkline points={trend(stream, "rate")} label={told(stream.rate, rate)} />,
+        ],
         ["lag", (stream) => <Sparkline points={trend(stream, "lag")} label={told(stream.lag, count)} />],
         ["watermark", (stream) => <time>{time(stream.watermark)}</time>],
         [">read", (stream) => told(stream.read, count)],
@@ -74,13 +77,13 @@ function Details({ stream }: { stream: Stream }) {
   return (
     <>
       <p class="quiet">
-        {stream.asOf ? `The figures are as of ${time(stream.asOf)}.` : "There are no figures yet."} To pause, resume or
+        {stream.asOf ? `The metrics are as of ${time(stream.asOf)}.` : "There are no metrics yet."} To pause, resume or
         rewind the stream, use <code>akkord stream</code>.
       </p>
       {stream.message && <Alert>{sentence(stream.message)}</Alert>}
       <Figures
         figures={{
-          "records a second": told(stream.rate, rate),
+          "records per second": told(stream.rate, rate),
           lag: told(stream.lag, count),
           read: told(stream.read, count),
           written: told(stream.written, count),
@@ -91,7 +94,7 @@ function Details({ stream }: { stream: Stream }) {
         }}
       />
       <div class="charts">
-        <Chart title="Records a second" points={points.map((point) => [point.millis, point.rate])} text={rate} />
+        <Chart title="Records per second" points={points.map((point) => [point.millis, point.rate])} text={rate} />
         <Chart
           title="Lag, in offsets of the sources"
           points={points.map((point) => [point.millis, point.lag])}

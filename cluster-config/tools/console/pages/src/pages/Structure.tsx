@@ -69,7 +69,9 @@ function Tasks({ shown, phases }: { shown: Answers["tasks"]; phases: string }) {
         })}
       </Drawing>
       {!isAll && !isReport && (
-        <p class="quiet">These lie around one task. Choose an operation above, or another task on its page.</p>
+        <p class="quiet">
+          Only the neighbors of one task are shown. To see others, choose an operation above or open a task's page.
+        </p>
       )}
       {!shown.hasAllEdges && <p class="quiet">Not all edges are drawn.</p>}
     </>

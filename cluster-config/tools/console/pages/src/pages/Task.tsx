@@ -57,8 +57,10 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
       <Figures
         figures={{ operation: readable(task.operation), number: task.task, inputs: count(task.inputCount), ...times }}
       />
-      {task.reason && <p class="message">{runs && !isRetrying ? `It runs on ${runs.node}.` : sentence(task.reason)}</p>}
-      {task.restrictions && <p>It needs {task.restrictions}.</p>}
+      {task.reason && (
+        <p class="message">{runs && !isRetrying ? `The task is running on ${runs.node}.` : sentence(task.reason)}</p>
+      )}
+      {task.restrictions && <p>The task requires {task.restrictions}.</p>}
       <p>
         <a href={pageHref("graph", { around: task.task })}>Show it in the graph</a>
       </p>
@@ -88,7 +90,7 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
       />
       {placed && <Candidates attempt={placed} strategy={task.strategy} />}
       <Table
-        title="Why then: the tasks before it, and what each had waited for"
+        title="Start time: the preceding tasks and what each waited for"
         rows={task.chain}
         columns={[
           ["task", (link) => <TaskLink name={link.key} task={link.task} />],
@@ -98,7 +100,7 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
         ]}
       />
       <Table
-        title="The tasks that it reads"
+        title="Upstream tasks"
         rows={task.inputs}
         columns={[
           ["task", (input) => <TaskLink name={input.key} task={input.task} />],
@@ -106,7 +108,7 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
           ["worker", (input) => input.worker],
         ]}
       />
-      <h2>To run it again here, from a closed journal</h2>
+      <h2>Rerun this task locally from a closed journal</h2>
       <pre>
         akkord rerun {quoted(view.run.graph)} --task {quoted(task.key)} --directory DIR --classpath JAR
       </pre>
@@ -118,7 +120,7 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
 function Candidates({ attempt, strategy }: { attempt: Attempt; strategy: string }) {
   return (
     <Table
-      title={`Why there: the workers that it could go to, by ${attempt.reason === "FIRST" ? word(strategy) : "least load"}`}
+      title={`Placement: the candidate workers, ranked by ${attempt.reason === "FIRST" ? word(strategy) : "least load"}`}
       rows={attempt.candidates}
       marked={(candidate) => candidate.worker === attempt.worker}
       columns={[
@@ -131,7 +133,7 @@ function Candidates({ attempt, strategy }: { attempt: Attempt; strategy: string 
           (candidate) =>
             candidate.worker === attempt.worker
               ? "chosen"
-              : candidate.lacks.join(", ") || (candidate.hasRoom ? "" : "no room"),
+              : candidate.lacks.join(", ") || (candidate.hasRoom ? "" : "at capacity"),
         ],
       ]}
     />

@@ -28,7 +28,7 @@ export function Timeline({ address, run, moment, activity }: View) {
       <Await asked={asked}>
         {(timeline) =>
           timeline.lanes.length === 0 ? (
-            <p class="quiet">The chart begins when the first task has completed.</p>
+            <p class="quiet">The chart appears when the first task has completed.</p>
           ) : (
             <Chart
               timeline={timeline}
@@ -134,14 +134,14 @@ function Chart({ timeline, moment, span, isBusy }: ChartProps) {
           Later
         </button>
         <span class="quiet">
-          {pointed ? describe(pointed, moment) : "Scroll to zoom, drag to move, click for a task."}
+          {pointed ? describe(pointed, moment) : "Scroll to zoom, drag to move, click to open a task."}
         </span>
       </p>
       <canvas
         ref={canvas}
         role="img"
         aria-busy={isBusy}
-        aria-label={`Runs of tasks in ${timeline.lanes.length} lanes, over ${duration(length)}`}
+        aria-label={`Runs of tasks in ${timeline.lanes.length} rows, over ${duration(length)}`}
         style={{ height: `${gantt.height}px` }}
         onWheel={onWheel}
         onPointerDown={(event) => {
@@ -159,7 +159,7 @@ function Chart({ timeline, moment, span, isBusy }: ChartProps) {
       </p>
       {timeline.lanes.some(({ lane }) => lane < 0) && (
         <p class="legend">
-          Thin, below each worker, its longest transfers:
+          Thin bars show each worker's longest transfers:
           {Object.entries(WAYS).map(([way, background]) => (
             <span key={way}>
               <i style={{ background }} /> {word(way)}

@@ -9,7 +9,7 @@ import type { View } from "../view";
 /** As in `Report`. */
 const WORKERS = [1, 2, 4, 8, 16, 32];
 
-const FIELDS = { workers: "Workers", slots: "Slots of each", megabits: "Network, Mbit/s" };
+const FIELDS = { workers: "Workers", slots: "Slots per worker", megabits: "Network, Mbit/s" };
 
 const time = (seconds: number) => duration(1e6 * seconds);
 
@@ -20,11 +20,11 @@ export function WhatIf({ address, run }: View) {
     <Await asked={asked}>
       {(answer) =>
         "refused" in answer ? (
-          <p>Nothing is simulated: {answer.refused}.</p>
+          <p>This run cannot be simulated: {answer.refused}.</p>
         ) : (
           <>
             <AsItWas forecast={answer} />
-            <h2>Elsewhere</h2>
+            <h2>On a different cluster</h2>
             <Choice chosen={chosen} />
             <Elsewhere forecast={answer} />
           </>
@@ -38,7 +38,7 @@ function AsItWas({ forecast }: { forecast: Forecast }) {
   return (
     <>
       <h2>
-        How far the simulator is off, on the {forecast.realWorkers} × {forecast.realSlots} slots that the run had
+        Accuracy of the simulator on the {forecast.realWorkers} × {forecast.realSlots} slots that the run had
       </h2>
       <Figures
         figures={{
@@ -47,7 +47,7 @@ function AsItWas({ forecast }: { forecast: Forecast }) {
           error: `${forecast.errorPercent.toFixed(1)} %`,
         }}
       />
-      {forecast.lives > 1 && <Alert>The run was interrupted, of which the simulator does not know.</Alert>}
+      {forecast.lives > 1 && <Alert>The simulation ignores that this run was interrupted.</Alert>}
     </>
   );
 }
@@ -70,7 +70,7 @@ function Choice({ chosen }: { chosen: Record<string, number | undefined> }) {
           <input
             type="number"
             min={1}
-            placeholder="as it was"
+            placeholder="unchanged"
             value={chosen[name] ?? ""}
             onInput={(event) => adjust({ [name]: event.currentTarget.value || undefined })}
           />
@@ -88,12 +88,12 @@ function Elsewhere({ forecast }: { forecast: Forecast }) {
           slots: `${forecast.workers} × ${forecast.slots}`,
           predicted: time(forecast.predictedSeconds),
           "of the simulated time": percent(forecast.predictedSeconds, forecast.simulatedSeconds),
-          "no schedule is below": time(forecast.lowerBoundSeconds),
+          "lower bound": time(forecast.lowerBoundSeconds),
           moved: bytes(forecast.predictedBytesMoved),
-          "most held by a worker": bytes(forecast.predictedPeakBytes),
+          "peak data per worker": bytes(forecast.predictedPeakBytes),
         }}
       />
-      <p class="quiet">Tasks run as long as they did: that more of them share the same processors is not foreseen.</p>
+      <p class="quiet">The simulation uses the recorded run times and ignores contention for processors.</p>
     </>
   );
 }

@@ -39,16 +39,18 @@ function Measured({ load }: { load: Load }) {
     ];
   });
   return load.nodes.length === 0 ? (
-    <p class="quiet">There are no measurements of this time: nodes take one every 2 s, and the oldest go.</p>
+    <p class="quiet">
+      There are no measurements for this period. Nodes take a sample every 2 s and discard the oldest samples.
+    </p>
   ) : (
     <>
       <Table
-        title={`The nodes in these ${duration(1000 * millis)}, with all their graphs`}
+        title={`Node load during these ${duration(1000 * millis)}, across all graphs`}
         rows={load.nodes}
         columns={[["node", (node) => node.node], ...columns]}
       />
       <Table
-        title="Bytes between workers in that time"
+        title="Bytes transferred between workers in this period"
         rows={load.traffic}
         columns={[
           ["from", (each) => each.from],
@@ -68,7 +70,7 @@ function Work(view: View) {
         <>
           <Figures
             figures={{
-              "slots ran": duration(profile.runMicros),
+              "slots busy": duration(profile.runMicros),
               "slots idle": duration(profile.idleMicros),
               "moved, about": bytes(profile.movedBytes),
             }}

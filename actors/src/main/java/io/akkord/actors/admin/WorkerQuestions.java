@@ -70,7 +70,7 @@ record WorkerQuestions(
             return CompletableFuture.completedStage(
                     new AdminReply.Refused(
                             "no worker that has and allows the class " + signal.type()
-                                    + " answers, so the signal's value cannot be made; check the name of the class, or start such a worker"));
+                                    + " answers, so the signal's value cannot be created; check the name of the class, or start such a worker"));
         }
         Supplier<CompletionStage<AdminReply>> others = () -> convertAt(workers.subList(1, workers.size()), signal);
         return isOwn(workers.get(0))

@@ -47,7 +47,7 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
         List<GraphMetrics> graphs = List.copyOf(statistics.graphs());
         statistics.unknownDemand().ifPresent(why -> {
             throw new AkkordException("the coordinator at " + Addresses.of(system.address())
-                    + " cannot say how many workers it needs, because " + why);
+                    + " cannot determine how many workers it needs, because " + why);
         });
         List<Demand> demands = graphs.stream().map(GraphMetrics::demand).toList();
         boolean idle = worker.get().filter(figures -> figures.tasks() == 0).isPresent();
@@ -73,7 +73,7 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
         }
         if (member.hasRole(NodeSettings.COORDINATOR)) {
             throw new AkkordException("the coordinator at " + Addresses.of(member.address())
-                    + " does not tell its work, as it is away or of an older release");
+                    + " did not report its workload; it is unreachable or runs an older release");
         }
         return new Workload(0, List.of(), false);
     }

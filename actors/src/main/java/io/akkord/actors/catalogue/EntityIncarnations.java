@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.supervisor.SupersededEpochs;
 import io.akkord.actors.supervisor.UnreadableJournals;
+import io.akkord.core.message.DurationText;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;
@@ -65,7 +66,7 @@ final class EntityIncarnations {
     }
 
     private void ended() {
-        keeper.getLog().warn("the {} ended; it is started anew in {}", name, PAUSE);
+        keeper.getLog().warn("the {} stopped and will restart in {}", name, DurationText.of(PAUSE));
         startAfter(PAUSE);
     }
 

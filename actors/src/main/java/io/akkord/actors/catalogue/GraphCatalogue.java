@@ -219,7 +219,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     @Override
     String afterLoss() {
-        return "graphs that run enter themselves again";
+        return "running graphs will register again";
     }
 
     private Effect<CatalogueEvent, CatalogueState> onEnter(CatalogueState state, CatalogueCommand.EnterGraph enter) {

@@ -73,7 +73,7 @@ final class IndexLoading {
         Logger log = context.getLog();
         return index.build().exceptionally(error -> {
             log.warn(
-                    "the index of graphs is not built for now: {}",
+                    "the index of graphs could not be built yet: {}",
                     Results.causeOf(error).toString());
             return false;
         });

@@ -138,7 +138,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         String name = lives.name();
         damage = journal.replayed(lastSequenceNumber(context));
         if (lives.isDoubtful(journal)) {
-            context.getLog().info("the {} is read once more, as this may pass: {}", name, damage);
+            context.getLog().info("the {} is being read again, because the problem may be temporary: {}", name, damage);
             backlog.end(new End());
             return;
         }
@@ -146,13 +146,13 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         damage.ifPresent(found -> context.getLog().error("the {} is damaged: {}", name, found));
         journal.loss().ifPresent(loss -> context.getLog()
                 .warn(
-                        "the database has lost {} of the {}, as in a failover to a standby that was behind; {}",
+                        "the database has lost {} of the {}, possibly in a failover to a lagging standby; {}",
                         loss,
                         name,
                         afterLoss()));
         Epoch last = epoch(state);
         if (!last.node().equals(node()) && lives.isSuperseded(last.number())) {
-            context.getLog().warn("the {} is in its epoch {}, which began at {}", name, last.number(), last.node());
+            context.getLog().warn("the {} is in epoch {}, which started on {}", name, last.number(), last.node());
             return;
         }
 

@@ -116,7 +116,7 @@ final class AdminChannel implements OperatorChannel {
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {
         if (reply instanceof AdminReply.Failed failed) {
-            throw new AkkordException("the coordinator could not answer: " + failed.message() + "; look into its log");
+            throw new AkkordException("the coordinator could not answer: " + failed.message() + "; check its log");
         }
         if (reply instanceof AdminReply.Refused refused) {
             throw ResultFetcher.exception(new ClientReply.Refused(refused.message()));
@@ -166,7 +166,7 @@ final class AdminChannel implements OperatorChannel {
     static void requireNone(List<String> older) {
         if (!older.isEmpty()) {
             throw new ClusterVersionException("the coordinator at " + String.join(", ", older)
-                    + " is of an older release, which does not answer this question; restart it with this release");
+                    + " runs an older release, which does not support this request; restart it with this release");
         }
     }
 }

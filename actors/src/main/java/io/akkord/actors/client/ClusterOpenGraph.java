@@ -82,7 +82,7 @@ final class ClusterOpenGraph implements OpenGraph {
     @Override
     public synchronized <T> TaskFuture<T> submit(Task<T> task) {
         if (sealing.isPresent()) {
-            throw new GraphRejectedException("graph " + id + " is sealed and takes no further tasks; open another one");
+            throw new GraphRejectedException("graph " + id + " is sealed and accepts no further tasks; open a new graph");
         }
         String name = task.key().orElse(TaskNames.ofExtension(extensions));
         GraphSegment segment = compiler.extend(Map.of(name, task));
@@ -117,8 +117,7 @@ final class ClusterOpenGraph implements OpenGraph {
                 && Results.await(tasks.status(name + "@1").handle((firstCall, unknown) -> unknown == null))) {
             Notice.give(
                     "The stateful object " + name + " of graph " + id
-                            + " has been called before. Calls are known by their position, so the next"
-                            + " calls get the recorded answers of those calls and do not run. To call an object as it is now, use Session.entity.");
+                            + " has been called before. Calls are identified by their position, so new calls return the recorded results of the earlier calls instead of running. To call an object in its current state, use Session.entity.");
         }
     }
 
@@ -200,7 +199,7 @@ final class ClusterOpenGraph implements OpenGraph {
             Results.await(sent);
         } catch (AkkordException e) {
             throw new AkkordException(
-                    "not all that was submitted is in graph " + id + ", and it is not sealed: " + e.getMessage(), e);
+                    "some submitted tasks were not added to graph " + id + ", and it is not sealed: " + e.getMessage(), e);
         }
     }
 }

@@ -76,7 +76,7 @@ final class GatewayAdmin implements ClusterAdmin {
                     .nodes();
         }
         if (!obstacles.isEmpty()) {
-            throw new ClusterVersionException("the cluster's version is not raised, because "
+            throw new ClusterVersionException("the cluster's version cannot be raised, because "
                     + String.join(", and ", obstacles) + "; restart every node with this release first");
         }
     }

@@ -58,7 +58,7 @@ final class Gateways {
     /** The same nodes by way of their guards, which a node's own session does not pass. */
     List<ActorRef<GatewayCommand>> guarded() {
         if (Addresses.isAlone(system)) {
-            throw new GraphRejectedException("this program is in no cluster, so it has no users");
+            throw new GraphRejectedException("this program is not connected to a cluster, so it has no users");
         }
         return all.stream()
                 .map(ref -> ref.path().address().hasGlobalScope()

@@ -83,7 +83,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
             return refused(
                     id.isTransient()
                             ? "graph " + id + " has no journal; submit it again with the new code"
-                            : "this session sends no code, so it has none to give to graph " + id
+                            : "this session sends no code, so it cannot replace the code of graph " + id
                                     + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
         }
         return hasNewestVersion()

@@ -27,7 +27,7 @@ final class GraphNames {
         if (id.isTransient() && options.durability() != Durability.NONE) {
             throw new IllegalArgumentException(
                     "the name " + id + " begins with ~, which marks a graph without a journal;"
-                            + " put something before it, or ask for Durability.NONE");
+                            + " add a prefix, or use Durability.NONE");
         }
         // A graph without a journal has an id that says so.
         return options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id.value()) : id;

@@ -71,7 +71,7 @@ final class KnownVersion implements IntSupplier {
         return askCoordinators().handle((answer, silence) -> {
             if (silence != null) {
                 throw new ClusterUnavailableException(
-                        "no coordinator has told the cluster's version; try again when one is up");
+                        "no coordinator has reported the cluster's version; try again when one is up");
             }
             return isNewest;
         });

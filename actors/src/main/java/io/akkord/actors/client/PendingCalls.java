@@ -4,6 +4,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.core.message.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class PendingCalls {
                 return Results.await(result);
             }
             // A cancellation that overtakes the submission would find nothing to end.
-            sending(accepted.thenCompose(done -> graph.cancel("its caller waited no longer than " + limit)));
+            sending(accepted.thenCompose(done -> graph.cancel("its caller timed out after " + DurationText.of(limit))));
             throw WaitTimeoutException.ofCall(graph.id(), limit);
         });
     }

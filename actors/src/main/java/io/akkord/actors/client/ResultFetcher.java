@@ -145,8 +145,7 @@ final class ResultFetcher {
 
     static GraphNotFoundException unknown(GraphId id) {
         return new GraphNotFoundException(
-                "no graph has the id " + id + ": it was not submitted, or deleted, or lost as a"
-                        + " whole in a failover of the journal's database, and can then be submitted again; see what there is with:"
+                "no graph has the id " + id + ": it was never submitted, was deleted, or was lost in a failover of the journal's database and can be submitted again; list the existing graphs with:"
                         + " akkord list");
     }
 

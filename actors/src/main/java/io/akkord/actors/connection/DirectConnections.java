@@ -156,7 +156,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
             system.getWhenTerminated().thenAccept(done -> own.close());
             start(host.get(), own.port(), handshake);
         } catch (IOException e) {
-            system.log().info("this client has no lines to coordinators: {}", e.toString());
+            system.log().info("this client has no direct connections to coordinators: {}", e.toString());
         }
     }
 
@@ -311,9 +311,9 @@ public final class DirectConnections implements Extension, OtherProtocol {
         connection.socket().setKeepAlive(true);
         Server other = new Server(FrameCodec.text(begin), FrameCodec.text(begin), begin.readInt());
         if (!other.isPossible()) {
-            throw new ProtocolException("a line from a node that cannot be: " + other);
+            throw new ProtocolException("a connection from an invalid node: " + other);
         }
-        system.log().debug("{} has made a line to this node", other.node());
+        system.log().debug("{} has connected to this node", other.node());
         Peer peer = peer(other.address(), present);
         peer.listensAt(other.socketAddress());
         pool.portsAreOpen();

@@ -111,7 +111,7 @@ final class IncomingConnection {
             failure = e;
         } catch (RuntimeException e) {
             // It is the line's fault, not the caller's.
-            failure = new IOException("what came cannot be taken: " + e, e);
+            failure = new IOException("the received data cannot be processed: " + e, e);
         } finally {
             reading.unlock();
         }

@@ -143,7 +143,7 @@ final class OutgoingConnection implements AutoCloseable {
             channel.register(selector, SelectionKey.OP_WRITE);
             for (ByteBuffer rest = first; rest != null; rest = rest.hasRemaining() ? rest : next()) {
                 if (selector.select(STUCK_MILLIS) == 0) {
-                    throw new IOException("the peer has taken nothing for " + STUCK_MILLIS + " ms");
+                    throw new IOException("the peer has not read any data for " + STUCK_MILLIS + " ms");
                 }
                 selector.selectedKeys().clear();
                 channel.write(rest);

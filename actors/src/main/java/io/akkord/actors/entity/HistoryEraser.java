@@ -114,7 +114,7 @@ public final class HistoryEraser extends AbstractPersistentActor {
         getContext()
                 .getSystem()
                 .log()
-                .warning("the beginning of {} is not deleted: {}", order.persistenceId(), cause.toString());
+                .warning("the oldest events of {} could not be deleted: {}", order.persistenceId(), cause.toString());
         end(false);
     }
 

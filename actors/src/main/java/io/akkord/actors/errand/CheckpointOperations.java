@@ -67,7 +67,7 @@ public final class CheckpointOperations {
         done.whenComplete((nothing, error) -> {
             if (error != null) {
                 LOG.warn(
-                        "stored results of graph {} stay: {}",
+                        "stored results of graph {} could not be deleted: {}",
                         graph,
                         Results.causeOf(error).getMessage());
             }

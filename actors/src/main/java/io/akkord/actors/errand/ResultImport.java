@@ -101,7 +101,7 @@ final class ResultImport extends CrossGraphRequest {
                             () -> fail(
                                     GraphNotFoundException.class,
                                     WaitRules.named(wanted)
-                                            + " was deleted just now, or its file is damaged; compute it anew"));
+                                            + " was deleted just now, or its file is damaged; compute it again"));
         } catch (BucketAwayException e) {
             LOG.warn("graph {} waits: {}", values.graph(), e.getMessage());
             return false;

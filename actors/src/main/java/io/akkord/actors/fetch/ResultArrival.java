@@ -144,7 +144,7 @@ public final class ResultArrival implements AutoCloseable {
 
     /** Fails the reader. If the result were reported as unavailable, it would be made again without end. */
     private long keepFailure(IOException e) {
-        return keep(PartsForm.undecodable("the disk of this worker did not take an input: " + e.getMessage()));
+        return keep(PartsForm.undecodable("an input could not be written to this worker's disk: " + e.getMessage()));
     }
 
     /** Deletes the files that the store does not hold. */

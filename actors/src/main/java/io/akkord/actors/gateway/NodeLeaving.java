@@ -49,9 +49,7 @@ final class NodeLeaving {
     private void askSelf(GatewayCommand.AskToLeave ask, int coordinators) {
         if (coordinators == 1) {
             ask.replyTo()
-                    .tell(new ClientReply.Refused(ask.node() + " is the only coordinator: nobody could go on with its"
-                            + " graphs meanwhile. To stop it all the same, end its process (SIGTERM); graphs go on when it"
-                            + " starts again"));
+                    .tell(new ClientReply.Refused(ask.node() + " is the only coordinator: no other node can take over its graphs. To stop it anyway, send SIGTERM to its process; the graphs resume when it restarts"));
             return;
         }
         ask.replyTo().tell(new ClientReply.NodeLeaves(ask.node()));

@@ -74,7 +74,7 @@ final class AuditTrail {
             }
             Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            context.getLog().warn("the audit trail {} cannot be written ({}), and lacks: {}", file, e, line);
+            context.getLog().warn("the audit trail {} cannot be written ({}), so this entry is missing: {}", file, e, line);
         }
     }
 }

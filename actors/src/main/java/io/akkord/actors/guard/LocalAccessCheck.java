@@ -44,7 +44,7 @@ public final class LocalAccessCheck {
             return Optional.empty();
         }
         if (!isCoordinator) {
-            return Optional.of("this node is no coordinator; name one with --cluster");
+            return Optional.of("this node is not a coordinator; specify one with --cluster");
         }
         Optional<String> refusal = refusal(request, pass);
         record(request, pass, refusal);

@@ -268,14 +268,14 @@ public final class GraphPruner {
         try (HighWaterMarkFiles books = HighWaterMarkFiles.use(marks)) {
             HighWaterMark.delete(books, graphs.stream().map(Tombstone::history).toList());
         } catch (IOException e) {
-            throw new UncheckedIOException("marks in " + marks + " cannot be deleted", e);
+            throw new UncheckedIOException("high-water marks in " + marks + " cannot be deleted", e);
         }
     }
 
     private void end(List<Request> batch, List<PruningPlan> gone, @Nullable Throwable error) {
         if (error != null && !isRefusal(error)) {
             LOG.warn(
-                    "{} graphs are not pruned for now: {}",
+                    "{} graphs could not be pruned yet: {}",
                     batch.size(),
                     Results.causeOf(error).toString());
         }

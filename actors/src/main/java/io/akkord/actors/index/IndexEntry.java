@@ -171,7 +171,7 @@ public final class IndexEntry {
         context.getLog()
                 .warn(
                         "graph {} is not pruned, because the journal has no usable table for its name; the owner of the"
-                                + " schema can add it with \"akkord journal create-schema\", and must grant the rights on it",
+                                + " schema can add it with \"akkord journal create-schema\", and must grant privileges on it",
                         id);
         prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         return Step.NOTHING;

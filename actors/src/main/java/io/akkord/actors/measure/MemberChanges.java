@@ -17,10 +17,10 @@ final class MemberChanges {
     private static final Map<Class<?>, String> WORDS = Map.of(
             ClusterEvent.MemberUp.class, "is a member",
             ClusterEvent.MemberLeft.class, "leaves",
-            ClusterEvent.MemberDowned.class, "is put out",
-            ClusterEvent.MemberRemoved.class, "is no member any more",
-            ClusterEvent.UnreachableMember.class, "is not heard",
-            ClusterEvent.ReachableMember.class, "is heard again");
+            ClusterEvent.MemberDowned.class, "was marked as down",
+            ClusterEvent.MemberRemoved.class, "is no longer a member",
+            ClusterEvent.UnreachableMember.class, "is unreachable",
+            ClusterEvent.ReachableMember.class, "is reachable again");
 
     private final String node;
     private final List<Change> changes = new ArrayList<>();
@@ -49,7 +49,7 @@ final class MemberChanges {
     List<Change> take(List<WorkerInfo> registered) {
         Set<String> now = registered.stream().map(WorkerInfo::node).collect(Collectors.toSet());
         now.stream().filter(each -> !leased.contains(each)).forEach(each -> add(each, "has a lease"));
-        leased.stream().filter(each -> !now.contains(each)).forEach(each -> add(each, "has no lease any more"));
+        leased.stream().filter(each -> !now.contains(each)).forEach(each -> add(each, "no longer has a lease"));
         leased = now;
         List<Change> taken = List.copyOf(changes);
         changes.clear();

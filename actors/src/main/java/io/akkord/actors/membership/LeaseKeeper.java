@@ -22,6 +22,7 @@ import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.message.DurationText;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -245,7 +246,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
     private Behavior<LeaseReply> onExpired(LeaseReply.Expired ended) {
         Coordinator coordinator = coordinators.get(ended.coordinator());
         if (coordinator != null && coordinator.registration != 0) {
-            log.warn("the registration with coordinator {} has ended; registering anew", ended.coordinator());
+            log.warn("the registration with coordinator {} has ended; registering again", ended.coordinator());
             coordinator.registration = 0;
             register(coordinator);
         }
@@ -306,7 +307,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
         }
         silent.set(suspects);
         if (!calledForHelp && now - lastAnswer > patience) {
-            log.warn("no coordinator has answered for {}", Duration.ofNanos(patience));
+            log.warn("no coordinator has answered for {}", DurationText.of(Duration.ofNanos(patience)));
             callForHelp();
         }
     }
@@ -367,7 +368,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
         if (!member.status().equals(MemberStatus.removed())) {
             addIfCoordinator(member);
         } else if (isKnown(member)) {
-            log.info("coordinator {} is no member of the cluster any more", Addresses.of(member.address()));
+            log.info("coordinator {} is no longer a member of the cluster", Addresses.of(member.address()));
             forget(member);
         }
         return this;

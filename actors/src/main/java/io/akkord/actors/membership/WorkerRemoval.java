@@ -165,7 +165,7 @@ public final class WorkerRemoval extends AbstractBehavior<RemovalCommand> {
         if (isPresent) {
             getContext()
                     .getLog()
-                    .warn("no coordinator hears of {} any more: it is put out of the cluster", member.address());
+                    .warn("no coordinator can reach {}: it is being removed from the cluster", member.address());
             cluster.manager().tell(new Down(member.address()));
         }
     }

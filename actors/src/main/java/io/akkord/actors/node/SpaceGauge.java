@@ -80,17 +80,17 @@ public final class SpaceGauge {
 
     /** Why new graphs are not taken, and what to do about it. */
     public synchronized String refusal() {
-        return "no new graph is taken: the disk of " + where + " has " + (free >> 20) + " MiB free, and less than "
+        return "new graphs are rejected: the disk of " + where + " has " + (free >> 20) + " MiB free, below the minimum of "
                 + (limits.admission() >> 20)
-                + " MiB (akkord.storage.stop-admission-below) is too little; make room, for"
+                + " MiB (akkord.storage.stop-admission-below); free up disk space, for"
                 + " example with \"akkord journal prune --keep N --cluster HOST:PORT\", and submit again";
     }
 
     /** Why nothing is dispatched, and what to do about it. */
     public synchronized String pause() {
-        return "paused: the disk of " + where + " has " + (free >> 20) + " MiB free, and less than "
+        return "paused: the disk of " + where + " has " + (free >> 20) + " MiB free, below the minimum of "
                 + (limits.dispatch() >> 20)
-                + " MiB (akkord.storage.pause-dispatch-below) is too little; make room, and it goes on by itself";
+                + " MiB (akkord.storage.pause-dispatch-below); free up disk space, and the graph resumes automatically";
     }
 
     /**

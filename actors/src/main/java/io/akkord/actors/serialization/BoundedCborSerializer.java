@@ -116,7 +116,7 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
             throw refusal("it has " + bytes.length + " bytes, the limit is " + LARGEST);
         }
         if (!isRecord(bytes)) {
-            throw refusal("it is compressed, or no record");
+            throw refusal("it is compressed or is not a record");
         }
         Class<?> type = messages.computeIfAbsent(manifest, this::find);
         try {

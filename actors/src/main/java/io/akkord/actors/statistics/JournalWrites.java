@@ -64,12 +64,12 @@ public final class JournalWrites {
     public synchronized Optional<String> trouble() {
         long now = nanoTime.getAsLong();
         if (lastFailed && now - failedNanos < REMEMBERED.toNanos()) {
-            return Optional.of("the last write to the journal has failed; the log says why");
+            return Optional.of("the last write to the journal has failed; see the log for the cause");
         }
         return underWay.values().stream()
                 .findFirst()
                 .map(began -> Duration.ofNanos(now - began))
                 .filter(age -> age.compareTo(TOO_LONG) > 0)
-                .map(age -> "a write to the journal has been under way for " + age.toSeconds() + " s");
+                .map(age -> "a write to the journal has been in progress for " + age.toSeconds() + " s");
     }
 }

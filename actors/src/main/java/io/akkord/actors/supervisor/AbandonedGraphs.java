@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class AbandonedGraphs {
 
     /** Why such a graph does not go on. */
-    static final String PAUSE = "a program that has ended left it unfinished; it goes on when it is submitted again"
-            + " under its name, or when somebody attaches to it and asks for a result";
+    static final String PAUSE = "an earlier program left this graph unfinished; it resumes when it is submitted again under its name, or when a client attaches to it and requests a result";
 
     private final boolean wait;
     private final CompletableFuture<List<String>> found = new CompletableFuture<>();

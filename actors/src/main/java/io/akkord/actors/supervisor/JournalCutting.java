@@ -66,7 +66,7 @@ final class JournalCutting {
 
     void unreadable(SupervisorMessage.CompactionUnreadable failed) {
         reading = false;
-        context.getLog().warn("the oldest events of {} stay for now: {}", persistenceId, failed.message());
+        context.getLog().warn("the oldest events of {} could not be deleted yet: {}", persistenceId, failed.message());
     }
 
     /** These are recorded: if they say the graph again, what came before the last time can go. */

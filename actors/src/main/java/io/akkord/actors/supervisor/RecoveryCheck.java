@@ -18,7 +18,7 @@ record RecoveryCheck(
     boolean isDoubtful() {
         boolean isDoubtful = environment.unreadable().isDoubtful(journal);
         if (isDoubtful) {
-            context.getLog().info("graph {} is read once more, as this may pass: {}", id, journal.damage());
+            context.getLog().info("graph {} is being read again, because the problem may be temporary: {}", id, journal.damage());
         }
         return isDoubtful;
     }
@@ -29,8 +29,7 @@ record RecoveryCheck(
         if (isSuperseded) {
             context.getLog()
                     .warn(
-                            "graph {} is in its epoch {}, which began on another node while this one believed to have"
-                                    + " it: this node leaves it alone",
+                            "graph {} was taken over by another node in epoch {}, so this node no longer supervises it",
                             id,
                             epoch);
         }

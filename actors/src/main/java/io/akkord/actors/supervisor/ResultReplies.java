@@ -84,7 +84,7 @@ final class ResultReplies {
         if (result instanceof TaskResult.Released) {
             return new ClientReply.ResultMissing(
                     "the result of " + key
-                            + " was released when nothing needed it any more; mark the task checkpointed() or make it an output");
+                            + " was released because no task needed it any longer; mark the task checkpointed() or make it an output");
         }
         if (result instanceof TaskResult.Pending) {
             return new ClientReply.ResultMissing("the graph ended before " + key + " was computed"

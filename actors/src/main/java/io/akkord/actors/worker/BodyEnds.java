@@ -3,6 +3,7 @@ package io.akkord.actors.worker;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.liveness.StuckBody;
+import io.akkord.core.message.DurationText;
 import io.akkord.core.message.Failure;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.Bundle;
@@ -158,13 +159,12 @@ final class BodyEnds {
     /** Reads like an exception that the body threw where its thread is. */
     private Failure failure(BodyRun run, StuckBody body, StackTraceElement[] stack) {
         Duration grace = host.settings().worker().interruptGrace();
-        TimeoutException error = new TimeoutException(deadline(run) + " passed, and the task ignored the interrupt for "
-                + grace + ": " + body.describe("#" + body.task()));
+        TimeoutException error = new TimeoutException(deadline(run) + " passed, and the task ignored the interrupt for " + DurationText.of(grace) + ": " + body.describe("#" + body.task()));
         error.setStackTrace(stack);
         return Failures.of(error);
     }
 
     private static String deadline(BodyRun run) {
-        return "the deadline of " + run.row().options().deadline().orElse(Duration.ZERO);
+        return "the deadline of " + DurationText.of(run.row().options().deadline().orElse(Duration.ZERO));
     }
 }

@@ -196,7 +196,7 @@ public final class BodyRun extends TaskRun {
         isResolving = false;
         Object value = calls.run(task, body);
         if (recalled) {
-            throw new CancellationException("the application shuts down");
+            throw new CancellationException("the application is shutting down");
         }
         tidy();
         host.outputs().returned(graph, task.task(), value);
@@ -264,7 +264,7 @@ public final class BodyRun extends TaskRun {
      */
     private synchronized void settle() {
         if (leaked) {
-            throw new CancellationException("nobody waits for the result any more");
+            throw new CancellationException("the result is no longer needed");
         }
         settled = true;
     }

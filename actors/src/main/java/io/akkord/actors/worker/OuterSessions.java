@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public final class OuterSessions {
 
     private volatile BiFunction<ValueCodec, ProgramCode, Session> node = (codec, program) -> {
-        throw new IllegalStateException("this worker is part of no node; start it by AkkordNode");
+        throw new IllegalStateException("this worker does not belong to a node; start it with AkkordNode");
     };
 
     private volatile Consumer<GraphId> commits = graph -> {};

@@ -18,7 +18,7 @@ public final class PermitSource {
 
     synchronized CoordinationClient client() {
         if (client == null) {
-            client = Objects.requireNonNull(clients, "this worker is part of no node")
+            client = Objects.requireNonNull(clients, "this worker does not belong to a node")
                     .get();
         }
         return client;

@@ -54,14 +54,14 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
             ValueCodec.Digest digest = measure.digest();
             if (digest.size() > EncodedValue.MOST_BYTES) {
                 throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, which is more than 1 TiB; let several tasks make it, as by smaller partitions");
+                        + " bytes, which is more than 1 TiB; split it across several tasks, for example by using smaller partitions");
             }
             boolean isParts = value instanceof ResultSnapshot.Shared shared && shared.value() instanceof Parts;
             if (digest.size() > EncodedValue.MOST_IN_ARRAY
                     && !codec.writesLayouts()
                     && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
                 throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, and a graph of the last release allows 2 GiB; let several tasks make it, or run"
+                        + " bytes, and a graph of the last release allows 2 GiB; split it across several tasks, or run"
                         + " \"akkord upgrade\" and submit the graph again with this release");
             }
             return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());

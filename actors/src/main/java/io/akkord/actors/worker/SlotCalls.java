@@ -146,7 +146,7 @@ final class SlotCalls implements CallingBody.Worker {
             throws Throwable {
         Permit permit = task.permit;
         if (permit != null && !permit.begin()) {
-            throw new CancellationException("the task is not wanted any more");
+            throw new CancellationException("the task is no longer needed");
         }
         try {
             return task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);

@@ -162,7 +162,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     }
 
     private Behavior<WorkerCommand> onBroken(WorkerMessage.Broken broken) {
-        throw new IllegalStateException("the worker cannot go on", broken.reason());
+        throw new IllegalStateException("the worker cannot continue", broken.reason());
     }
 
     /** A run that began while this actor started may have been taken over already. */
@@ -224,7 +224,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         try (LogFields fields = LogFields.of(unavailable.graph(), unavailable.task())) {
             getContext()
                     .getLog()
-                    .warn("the result of task {} could not be had: {}", unavailable.task(), unavailable.why());
+                    .warn("the result of task {} could not be fetched: {}", unavailable.task(), unavailable.why());
         }
         host.locked(() -> core.unavailable(unavailable.graph(), unavailable.task()));
         return flushSoon();
@@ -278,7 +278,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         }
         links.tick();
         for (String graph : links.abandon(abandonedNanos)) {
-            getContext().getLog().warn("graph {} has no supervisor any more; what was here of it is dropped", graph);
+            getContext().getLog().warn("graph {} no longer has a supervisor; this worker discards its tasks and results", graph);
         }
         host.locked(() ->
                 reportAsked |= host.supply().assignment().reporting().overdue(System.nanoTime()) == PendingSend.REPORT);

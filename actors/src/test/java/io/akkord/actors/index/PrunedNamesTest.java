@@ -156,7 +156,7 @@ class PrunedNamesTest {
 
         assertThatThrownBy(() -> session().compute("taken", payment("other content")))
                 .isInstanceOf(GraphRejectedException.class)
-                .hasMessageContainingAll("the name is taken by other work", "pruned");
+                .hasMessageContainingAll("the name is already used by a different graph", "pruned");
         assertThat(Ops.runs("other content")).isZero();
 
         session().delete(new GraphId("taken"));

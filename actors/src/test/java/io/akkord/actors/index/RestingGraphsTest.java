@@ -222,7 +222,7 @@ class RestingGraphsTest {
                     .allSatisfy(graph -> {
                         assertThat(graph.word()).isEqualTo("PAUSED");
                         assertThat(graph.submittedMillis()).isPositive();
-                        assertThat(graph.status().message().orElseThrow()).contains("left it unfinished");
+                        assertThat(graph.status().message().orElseThrow()).contains("left this graph unfinished");
                     });
             assertThat(search(session)).extracting(GraphSummary::word).containsExactly("PAUSED", "PAUSED");
             assertThat(Statistics.get(system).supervisorsStarted()).isZero();

@@ -169,8 +169,8 @@ class CuttingTest {
         long first = history.events().get(0).number();
         assertThat(first).isGreaterThan(1);
         assertThat(PastMoment.least(history.events())).isPositive();
-        assertThatTelling(history, "1").contains("was deleted", "first after which");
-        assertThatTelling(history, "1970-01-01T00:00:00Z").contains("was deleted");
+        assertThatTelling(history, "1").contains("were deleted", "first event at which");
+        assertThatTelling(history, "1970-01-01T00:00:00Z").contains("were deleted");
         GraphState state = new GraphState();
         history.events().forEach(event -> state.apply(event.event()));
         assertThat(state.taskCount()).isGreaterThanOrEqualTo(4 * KEEP);

@@ -52,7 +52,7 @@ class FullDiskTest {
                         .containsExactly("PAUSED");
                 assertThatThrownBy(() -> Patience.get(submit(node, "refused").status()))
                         .isInstanceOf(GraphRejectedException.class)
-                        .hasMessageContaining("no new graph is taken");
+                        .hasMessageContaining("new graphs are rejected");
 
                 Ops.gate("full disk").open();
                 Ops.gate("full disk too").open();

@@ -136,7 +136,7 @@ class FailureTest {
                 .isInstanceOf(TaskFailedException.class)
                 .cause()
                 .isInstanceOf(TimeoutException.class)
-                .hasMessageContaining("PT0.2S");
+                .hasMessageContaining("200 ms");
         Ops.gate("deadline").awaitInterrupt();
     }
 
@@ -163,7 +163,7 @@ class FailureTest {
         assertThat(Patience.failure(byDeadline.result()))
                 .cause()
                 .isInstanceOf(TimeoutException.class)
-                .hasMessageContaining("PT0.2S")
+                .hasMessageContaining("200 ms")
                 .hasMessageContaining("ignored the interrupt")
                 .hasMessageContaining(Addresses.of(NODE.node().system()))
                 .satisfies(error -> assertThat(error.getStackTrace())

@@ -16,7 +16,7 @@ class JournalWritesTest {
         now += 11 * SECOND;
         writes.begun("quick");
         writes.committed("quick");
-        assertThat(writes.trouble()).contains("a write to the journal has been under way for 11 s");
+        assertThat(writes.trouble()).contains("a write to the journal has been in progress for 11 s");
 
         writes.committed("slow");
         writes.ended("slow");

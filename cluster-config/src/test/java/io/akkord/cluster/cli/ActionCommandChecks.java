@@ -131,8 +131,8 @@ abstract class ActionCommandChecks {
                 "explain payment 0 --cluster 127.0.0.1:1")) {
             assertThat(ok(line))
                     .contains(
-                            "has failed 1 of 1000 tries, last with java.net.ConnectException",
-                            "refuses; the next try is due at 20")
+                            "has failed 1 of 1000 attempts, most recently with java.net.ConnectException",
+                            "refuses; the next attempt is due at 20")
                     .doesNotContain("hunter2");
         }
         assertThat(ok("list --state retrying")).contains("payment");
@@ -252,7 +252,7 @@ abstract class ActionCommandChecks {
             if (action.equals("resume")) {
                 ok("pause guarded");
             }
-            assertThat(run("vera", action + " guarded").err()).as(action).contains("needs the right submitter");
+            assertThat(run("vera", action + " guarded").err()).as(action).contains("needs the role submitter");
             CommandRun batch = run("bob", action + " --prefix guarded");
             assertThat(batch.out()).as(action).contains("belongs to ada");
             assertThat(batch.code()).isOne();

@@ -318,7 +318,7 @@ class HousekeepingCommandsTest {
             assertThat(results.resolve("first/0.result")).doesNotExist();
             CommandRun pruned = journal(here, "prune", "--keep", "0", "--set", "akkord.storage.checkpoints=" + results);
 
-            assertThat(pruned.err()).contains("2 directories of stored results were kept", results.toString());
+            assertThat(pruned.err()).contains("Kept 2 directories of stored results", results.toString());
             assertThat(results.resolve("second")).doesNotExist();
             assertThat(results.resolve("theirs/0.result")).isRegularFile();
             assertThat(results.resolve("~passing/0.result")).isRegularFile();

@@ -192,8 +192,8 @@ class MisconfigurationsTest {
                 stays("another program's port", "secret", code, worker(at(mute.getLocalPort()), "--timeout=200ms"))
                         .says("says nothing for 200 ms", "another program"),
                 ends("another secret", "secret", code, worker(open, "--secret-file=" + path("other-secret")))
-                        .says("its secret is not that in", "--secret-file"),
-                stays("no certificates", "secret", code, worker(closed)).says("hangs up", "--certs DIR"),
+                        .says("its secret differs from the secret in", "--secret-file"),
+                stays("no certificates", "secret", code, worker(closed)).says("closed the connection", "--certs DIR"),
                 stays("certificates on one side", "tls", code, worker(open, certs))
                         .says("instead of speaking TLS", "both with --certs"),
                 ends("another authority", "authority", code, worker(closed, "--certs=" + path("other-certs")))

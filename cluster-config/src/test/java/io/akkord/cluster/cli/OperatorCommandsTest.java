@@ -297,7 +297,7 @@ class OperatorCommandsTest {
                         .out())
                 .endsWith(run("explain", "wide", "--json").out().replaceFirst(".*wallMicros", ""))
                 .contains("criticalPath");
-        assertThat(run("journal", "backup", backup.toString()).err()).contains("is there already");
+        assertThat(run("journal", "backup", backup.toString()).err()).contains("already exists");
         try (AkkordNode restored =
                 AkkordNode.start(config(backup, Map.of("akkord.coordinator.adoption-grace", "3s")))) {
             assertThat(only(restored, "half")).isEqualTo(Mixing.sequentially(LAYERS, WIDTH, 1));

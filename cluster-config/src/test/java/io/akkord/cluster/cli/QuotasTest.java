@@ -125,7 +125,7 @@ class QuotasTest {
                 Session ada = cluster.as("ada");
                 Session bob = cluster.as("bob")) {
             assertThatThrownBy(() -> ada.submit("third", waiting())).hasMessageContaining("open-graphs");
-            assertThatThrownBy(() -> bob.submit("more", waiting())).hasMessageContaining("may store 102400");
+            assertThatThrownBy(() -> bob.submit("more", waiting())).hasMessageContaining("the quota is 102400");
 
             ada.signal("first", "go", "on");
             ada.attach("first").await();

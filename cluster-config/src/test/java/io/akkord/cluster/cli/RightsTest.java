@@ -87,10 +87,10 @@ class RightsTest {
         assertThat(vera.attach("seen", Integer.class).await()).isEqualTo(4);
         assertThatThrownBy(() -> vera.compute("mine", lengthOf("x")))
                 .isInstanceOf(GraphRejectedException.class)
-                .hasMessageContaining("vera may not submit mine: that needs the right submitter, and vera has viewer");
+                .hasMessageContaining("vera may not submit mine: that needs the role submitter, and vera has viewer");
         assertThatThrownBy(() -> vera.coordination().variable("v", String.class).set("x"))
                 .isInstanceOf(GraphRejectedException.class)
-                .hasMessageContaining("needs the right submitter");
+                .hasMessageContaining("needs the role submitter");
         assertThat(cluster.audited("vera", "submit", "mine").has("refused")).isTrue();
     }
 
@@ -99,7 +99,7 @@ class RightsTest {
         GraphHandle<String> graph = ada.submit("private", waiting());
 
         assertThatThrownBy(() -> bob.signal("private", "go", "bob")).hasMessageContaining("belongs to ada");
-        assertThatThrownBy(() -> bob.delete(graph.id())).hasMessageContaining("needs the right operator");
+        assertThatThrownBy(() -> bob.delete(graph.id())).hasMessageContaining("needs the role operator");
         assertThatThrownBy(() -> bob.submit("private", waiting())).hasMessageContaining("belongs to ada");
         ada.signal("private", "go", "ada");
 
@@ -139,12 +139,12 @@ class RightsTest {
         CommandRun drain = cluster.run("drain", cluster.worker().toString(), tokenOf("ada"));
 
         assertThat(drain.code()).isNotZero();
-        assertThat(drain.err()).contains("ada may not drain " + cluster.worker(), "needs the right operator");
+        assertThat(drain.err()).contains("ada may not drain " + cluster.worker(), "needs the role operator");
     }
 
     @Test
     void withoutATokenNothingIsAnsweredNotEvenByWayOfAWorker() {
-        assertThat(cluster.run("nodes").err()).contains("needs the right viewer", "--token-file");
+        assertThat(cluster.run("nodes").err()).contains("needs the role viewer", "--token-file");
         try (ClusterClient sideways = cluster.client("akkord.access.token-file", "off", cluster.worker())) {
             assertThatThrownBy(() -> Results.await(
                             sideways.session().attach(new GraphId("any")).cancel("")))

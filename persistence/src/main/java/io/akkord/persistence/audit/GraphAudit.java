@@ -68,7 +68,7 @@ public final class GraphAudit {
         findings.require(
                 !left || audited.event() instanceof GraphEvent.EventsLost,
                 AuditRule.EPOCHS_FOLLOW,
-                () -> "epoch " + epoch + " leaves some out, and no loss is recorded");
+                () -> "epoch " + epoch + " skips earlier epochs, but no loss is recorded");
         left = false;
         findings.require(epoch > 0, AuditRule.EPOCHS_FOLLOW, () -> name(audited.event()) + " before the first epoch");
         if (audited.event() instanceof GraphEvent.GraphResumed && outcome == GraphStatus.State.FAILED) {
@@ -87,7 +87,7 @@ public final class GraphAudit {
     /** Rules about everything can only be looked at in a history that has everything. */
     private boolean isCut(AuditedEvent first) {
         cut = epoch == 0 && first.number() > 1 && first.event() instanceof GraphEvent.ResultsCarried;
-        findings.require(!cut, AuditRule.INTACT, () -> "the history begins here; only a whole one can be audited");
+        findings.require(!cut, AuditRule.INTACT, () -> "the history was truncated here; only a complete history can be audited");
         return cut;
     }
 

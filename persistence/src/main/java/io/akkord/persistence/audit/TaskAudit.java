@@ -100,11 +100,11 @@ final class TaskAudit {
             int task = columns.tasks()[row];
             int digest = columns.digests()[row];
             requireDispatched(task, columns.attempts()[row], event.workers()[row]);
-            findings.require(!isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure and made again");
+            findings.require(!isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure but was recomputed");
             findings.require(
                     digests.getOrDefault(task, digest) == digest,
                     AuditRule.SAME_RESULT,
-                    () -> name(task) + " has another result than when it was recorded");
+                    () -> name(task) + " has a different result than when it was recorded");
         }
     }
 

@@ -83,7 +83,7 @@ public final class Chain {
             return true;
         }
         if (envelope.number() != head.number() + 1) {
-            report(Damage.Kind.GAP, "event " + envelope.number() + " stands in its place");
+            report(Damage.Kind.GAP, "event " + envelope.number() + " was found in its place");
         } else if (envelope.previousHash() != head.hash()) {
             report(
                     Damage.Kind.LINK,
@@ -120,7 +120,7 @@ public final class Chain {
                     persistenceId,
                     head.number(),
                     Damage.Kind.LINK,
-                    "the journal says " + head + ", the mark " + mark + ": they are of different histories"));
+                    "the journal is at " + head + ", but the high-water mark is at " + mark + ": they belong to different histories"));
         }
     }
 

@@ -49,7 +49,7 @@ public final class ChainedSnapshotAdapter<S> implements SnapshotAdapter<S> {
             return refuse(0, "the snapshot is a " + stored.getClass().getName());
         }
         if (!snapshot.isOf(chain.persistenceId())) {
-            return refuse(snapshot.last().number(), "the snapshot is of another persistence id");
+            return refuse(snapshot.last().number(), "the snapshot belongs to another persistence id");
         }
         try {
             S state = decode.apply(snapshot.state());

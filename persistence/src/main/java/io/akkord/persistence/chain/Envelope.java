@@ -40,7 +40,7 @@ record Envelope(long number, long previousHash, StoredBody body) {
         if (stored != computed) {
             return Optional.of(new Finding(
                     Damage.Kind.CHECKSUM,
-                    String.format("its CRC32C is %08x, but its bytes give %08x", stored, computed)));
+                    String.format("its CRC32C is %08x, but the computed checksum is %08x", stored, computed)));
         }
         if (bytes[0] != FORMAT) {
             return Optional.of(new Finding(

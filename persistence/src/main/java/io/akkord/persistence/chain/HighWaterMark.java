@@ -71,7 +71,7 @@ public final class HighWaterMark implements AutoCloseable {
             file.load();
         } catch (IOException e) {
             file.close();
-            throw new UncheckedIOException("the mark " + file.path() + " cannot be read", e);
+            throw new UncheckedIOException("the high-water mark " + file.path() + " cannot be read", e);
         }
         return file;
     }
@@ -136,7 +136,7 @@ public final class HighWaterMark implements AutoCloseable {
         try {
             delete(books, List.of(persistenceId));
         } catch (IOException e) {
-            throw new UncheckedIOException("the mark " + path() + " cannot be deleted", e);
+            throw new UncheckedIOException("the high-water mark " + path() + " cannot be deleted", e);
         }
         place = null;
         newest = null;
@@ -184,7 +184,7 @@ public final class HighWaterMark implements AutoCloseable {
                 persistenceId,
                 last + 1,
                 Damage.Kind.TAIL,
-                "the journal ends at " + last + ", but its mark " + path() + (damaged ? " is damaged" : " is missing")
+                "the journal ends at " + last + ", but its high-water mark " + path() + (damaged ? " is damaged" : " is missing")
                         + ", so later events may be lost"));
     }
 
@@ -219,7 +219,7 @@ public final class HighWaterMark implements AutoCloseable {
             place = page;
             books.deleteOwnFile(persistenceId);
         } catch (IOException e) {
-            throw new UncheckedIOException("the mark " + path() + " cannot be made", e);
+            throw new UncheckedIOException("the high-water mark " + path() + " cannot be created", e);
         }
         newest = mark;
         newestSlot = 1;
@@ -240,7 +240,7 @@ public final class HighWaterMark implements AutoCloseable {
         try {
             writeSlot(1 - newestSlot, mark);
         } catch (IOException e) {
-            throw new UncheckedIOException("the mark " + path() + " cannot be written", e);
+            throw new UncheckedIOException("the high-water mark " + path() + " cannot be written", e);
         }
         newest = mark;
         newestSlot = 1 - newestSlot;
@@ -270,7 +270,7 @@ public final class HighWaterMark implements AutoCloseable {
             try {
                 open.close();
             } catch (IOException e) {
-                throw new UncheckedIOException("the mark " + path() + " cannot be closed", e);
+                throw new UncheckedIOException("the high-water mark " + path() + " cannot be closed", e);
             }
         }
     }

@@ -163,7 +163,7 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         } catch (NoSuchFileException e) {
             return;
         } catch (IOException e) {
-            throw new UncheckedIOException("the marks in " + directory + " cannot be read", e);
+            throw new UncheckedIOException("the high-water marks in " + directory + " cannot be read", e);
         }
     }
 
@@ -252,7 +252,7 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         try {
             book.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("the marks " + book.path() + " cannot be closed", e);
+            throw new UncheckedIOException("the high-water marks " + book.path() + " cannot be closed", e);
         }
     }
 }

@@ -42,7 +42,7 @@ public final class SnapshotRecord {
         int computed = Envelope.crc(bytes, CRC_AT);
         if (stored != computed) {
             return Optional.of(
-                    String.format("the snapshot's CRC32C is %08x, but its bytes give %08x", stored, computed));
+                    String.format("the snapshot's CRC32C is %08x, but the computed checksum is %08x", stored, computed));
         }
         return bytes[0] == FORMAT
                 ? Optional.empty()

@@ -77,8 +77,7 @@ public record Bucket(StoreLocation place, boolean waits) {
                 && storage.names(folder).contains(name);
         storage.delete(url);
         if (isReplaced || !isKept) {
-            throw new IOException("the server does not keep the first of two writes that ask for it (If-None-Match),"
-                    + " or does not list a new file at once");
+            throw new IOException("the server does not support conditional writes (If-None-Match), or does not list new files immediately");
         }
     }
 

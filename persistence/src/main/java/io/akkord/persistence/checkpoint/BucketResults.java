@@ -26,7 +26,7 @@ record BucketResults(Bucket bucket) implements ResultFiles {
         if (draft.result().size() > MOST_FIRST_BYTES) {
             throw new CheckpointException(
                     "the result of an impure task has " + draft.result().size() + " bytes, but in " + bucket.place()
-                            + " it may have " + MOST_FIRST_BYTES + "; let several tasks make it",
+                            + " it may have " + MOST_FIRST_BYTES + "; split it across several tasks",
                     null);
         }
         return bucket.call(file, (storage, url) -> storage.createIfAbsent(url, content(file, draft)));
@@ -38,7 +38,7 @@ record BucketResults(Bucket bucket) implements ResultFiles {
             try {
                 draft.writeTo(out);
             } catch (IOException | UncheckedIOException e) {
-                throw new CheckpointException("the result " + file + " cannot be made ready to be sent: " + e, e);
+                throw new CheckpointException("the result " + file + " cannot be prepared for upload: " + e, e);
             }
             draft.beforeVisible().run();
         };

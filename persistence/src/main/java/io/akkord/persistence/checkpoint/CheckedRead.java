@@ -25,7 +25,7 @@ record CheckedRead<T>(@Nullable T value, int digest, String problem) {
             CheckpointHeader header = CheckpointHeader.read(file.readNBytes(CheckpointHeader.LENGTH))
                     .orElse(null);
             if (header == null || !header.isOf(graph, task)) {
-                return damaged("its header is damaged, or another task's");
+                return damaged("its header is damaged or belongs to another task");
             }
             long length = size - CheckpointHeader.LENGTH;
             if (header.length() != length) {
@@ -47,7 +47,7 @@ record CheckedRead<T>(@Nullable T value, int digest, String problem) {
                 throw e;
             }
         }
-        return damaged("its bytes do not give its checksum");
+        return damaged("its content does not match its checksum");
     }
 
     private static CheckedInputStream checking(InputStream file) {

@@ -119,7 +119,7 @@ public final class CheckpointStore {
             }
         } catch (IOException e) {
             throw new CheckpointException(
-                    "it cannot be seen in " + place + " whether graph " + graph + " was deleted: " + e, e);
+                    "could not check in " + place + " whether graph " + graph + " was deleted: " + e, e);
         }
     }
 
@@ -147,7 +147,7 @@ public final class CheckpointStore {
             }
         } catch (IOException e) {
             throw new CheckpointException(
-                    "it cannot be noted in " + place + " that graph " + graph + " is deleted: " + e, e);
+                    "could not record in " + place + " that graph " + graph + " is deleted: " + e, e);
         }
     }
 
@@ -158,7 +158,7 @@ public final class CheckpointStore {
                 retired.remove(graph, life);
             }
         } catch (IOException e) {
-            throw new CheckpointException("it cannot be noted in " + place + " that graph " + graph + " runs: " + e, e);
+            throw new CheckpointException("could not record in " + place + " that graph " + graph + " runs: " + e, e);
         }
     }
 
@@ -187,11 +187,11 @@ public final class CheckpointStore {
             if (value != null) {
                 return Optional.of(value);
             }
-            LOG.warn("the stored result {} counts as missing: {}", placeOf(graph, task), read.problem());
+            LOG.warn("the stored result {} is treated as missing: {}", placeOf(graph, task), read.problem());
         } catch (NoSuchFileException e) {
             LOG.debug("there is no stored result {}", placeOf(graph, task));
         } catch (IOException e) {
-            LOG.warn("the stored result {} counts as missing: {}", placeOf(graph, task), e.toString());
+            LOG.warn("the stored result {} is treated as missing: {}", placeOf(graph, task), e.toString());
         }
         return Optional.empty();
     }
@@ -276,15 +276,14 @@ public final class CheckpointStore {
         try {
             if (folder.hasResults()) {
                 LOG.warn(
-                        "graph {} begins where results of another one of this name are stored; they are in {} from now"
-                                + " on: delete them if nobody needs them, and give graphs of other clusters other names",
+                        "graph {} found stored results of another graph with the same name and moved them to {}; delete them if they are not needed, and use different graph names in different clusters",
                         graph,
                         place.resolve(folder.setAside()));
             }
         } catch (IOException e) {
             throw new CheckpointException(
                     "results of another graph " + graph + " are in " + placeOf(graph) + ", and cannot be renamed: " + e
-                            + "; rename the folder, or give the graph another name",
+                            + "; rename the directory, or give the graph another name",
                     e);
         }
     }

@@ -75,7 +75,7 @@ record DiskResults(Path directory) implements ResultFiles {
             throw new NoSuchFileException(path.toString());
         }
         if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) || !isFolder(folderOf(file))) {
-            throw new IOException("it is no plain file in a plain directory");
+            throw new IOException("it is not a regular file in a regular directory");
         }
         return path;
     }

@@ -55,7 +55,7 @@ record ResultFolder(ResultFiles files, GraphId graph) {
             if (hasResults()) {
                 throw new IOException("results were stored there meanwhile");
             }
-            LOG.warn("the folder of graph {} stays among the stored results: it holds what is no result of it", graph);
+            LOG.warn("the result directory of graph {} was not deleted, because it contains unrelated files", graph);
         }
     }
 

@@ -18,7 +18,7 @@ public interface ResultReader<T> {
         if (size > Integer.MAX_VALUE - 64) {
             throw new CheckpointException(
                     "a stored result has " + size + " bytes. One of more than 2 GiB can be read by its own graph and by"
-                            + " clients, but not by another graph, an export or a rerun; let several tasks make it",
+                            + " clients, but not by another graph, an export or a rerun; split it across several tasks",
                     null);
         }
         byte[] bytes = new byte[(int) size];

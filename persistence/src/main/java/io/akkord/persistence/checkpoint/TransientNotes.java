@@ -35,7 +35,7 @@ public final class TransientNotes {
         } catch (FileAlreadyExistsException e) {
             LOG.debug("{} is noted already", graph);
         } catch (IOException e) {
-            LOG.warn("it cannot be noted that graph {} has stored results: {}", graph, e.toString());
+            LOG.warn("could not record that graph {} has stored results: {}", graph, e.toString());
         }
     }
 

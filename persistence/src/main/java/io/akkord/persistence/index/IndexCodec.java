@@ -100,7 +100,7 @@ public final class IndexCodec {
     private static PackedReader checked(String key, long millis, byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
         if (end < 1 || ByteBuffer.wrap(bytes).getInt(end) != checksum(key, millis, bytes)) {
-            throw new IllegalArgumentException("its bytes do not give its checksum");
+            throw new IllegalArgumentException("its content does not match its checksum");
         }
         if (bytes[0] != FORMAT) {
             throw new IllegalArgumentException("a newer Akkord wrote it, in format " + bytes[0]);

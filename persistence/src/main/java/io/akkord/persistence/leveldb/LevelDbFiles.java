@@ -107,11 +107,11 @@ public final class LevelDbFiles {
             }
             Path current = directory.resolve("CURRENT");
             if (!data.contains(current)) {
-                throw insane(directory, "CURRENT is missing beside " + data.size() + " files with data");
+                throw insane(directory, "CURRENT is missing, although there are " + data.size() + " files with data");
             }
             String manifest = Files.readString(current).strip();
             if (!manifest.startsWith("MANIFEST-") || !data.contains(directory.resolve(manifest))) {
-                throw insane(directory, "CURRENT names \"" + manifest + "\", which is no MANIFEST here");
+                throw insane(directory, "CURRENT names \"" + manifest + "\", which is not an existing MANIFEST file");
             }
             if (Files.size(directory.resolve(manifest)) == 0) {
                 throw insane(directory, manifest + " is empty");
@@ -123,7 +123,7 @@ public final class LevelDbFiles {
     }
 
     private static JournalUnavailableException insane(Path directory, String what) {
-        return new JournalUnavailableException("the journal " + directory + " is not whole: " + what
+        return new JournalUnavailableException("the journal " + directory + " is incomplete: " + what
                 + "; restore it from a backup, or move it away to begin with an empty one");
     }
 
@@ -144,8 +144,8 @@ public final class LevelDbFiles {
                     .close();
         } catch (IOException e) {
             throw new JournalUnavailableException(
-                    "the journal " + directory + " cannot be made: " + e
-                            + "; name a directory that this user can write",
+                    "the journal " + directory + " cannot be created: " + e
+                            + "; specify a directory that this user can write to",
                     e);
         }
     }

@@ -135,7 +135,7 @@ public final class LevelDbJournalReader implements JournalStore {
                 consumer.accept(StoredMessages.parse(value, sequenceNumber));
             } catch (InvalidProtocolBufferException e) {
                 throw new UncheckedIOException(
-                        "event " + sequenceNumber + " of " + persistenceId + " is not Akka's", e);
+                        "event " + sequenceNumber + " of " + persistenceId + " is not in Akka's format", e);
             }
         });
     }

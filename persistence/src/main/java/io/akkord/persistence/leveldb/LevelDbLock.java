@@ -139,7 +139,7 @@ public final class LevelDbLock implements AutoCloseable {
                         : "process " + holder.getAsLong();
         return new JournalOpenElsewhereException(
                 "the journal " + directory + " is open in " + who
-                        + "; stop that one first, or give this node a directory of its own",
+                        + "; stop that process first, or give this node a directory of its own",
                 who);
     }
 }

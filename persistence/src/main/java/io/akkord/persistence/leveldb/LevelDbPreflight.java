@@ -82,17 +82,17 @@ public final class LevelDbPreflight {
             Files.createDirectories(directory);
         } catch (IOException e) {
             throw new JournalUnavailableException(
-                    "the journal's directory " + directory + " cannot be made: " + obstacle(directory, e), e);
+                    "the journal's directory " + directory + " cannot be created: " + obstacle(directory, e), e);
         }
     }
 
     private static String obstacle(Path directory, IOException cause) {
         for (Path path = directory.toAbsolutePath(); path != null; path = path.getParent()) {
             if (Files.isRegularFile(path)) {
-                return path + " is a file; move it away or name another directory";
+                return path + " is a file; move it away or specify another directory";
             }
         }
-        return cause + "; make it for this user or name another directory";
+        return cause + "; create it for this user or specify another directory";
     }
 
     private static void requireSpace(Path directory, long minFreeBytes) {
@@ -100,7 +100,7 @@ public final class LevelDbPreflight {
         long free = directory.toFile().getUsableSpace();
         if (free < minFreeBytes) {
             throw new JournalUnavailableException("the journal " + directory + " has " + (free >> 20)
-                    + " MiB free, and needs " + (minFreeBytes >> 20) + " MiB; make room or name another directory");
+                    + " MiB free, and needs " + (minFreeBytes >> 20) + " MiB; free up disk space or specify another directory");
         }
     }
 
@@ -146,8 +146,8 @@ public final class LevelDbPreflight {
             UnsyncedMarks.recover(db, directory, histories);
         } catch (IOException | UncheckedIOException e) {
             throw new JournalUnavailableException(
-                    "the marks in " + HighWaterMark.directoryBeside(directory) + " cannot be written: " + e
-                            + "; check space and rights",
+                    "the high-water marks in " + HighWaterMark.directoryBeside(directory) + " cannot be written: " + e
+                            + "; check the free disk space and the permissions",
                     e);
         }
     }

@@ -68,12 +68,12 @@ public final class LevelDbRewriter {
                 copyIndex(reader, db, id -> keep.containsKey(id) || anew.containsKey(id), Map.of());
             } catch (UncheckedIOException e) {
                 LOG.warn(
-                        "the names of pruned graphs could be copied in part only, and the others are free: {}",
+                        "the names of pruned graphs could only be partly copied, so the remaining names are no longer reserved: {}",
                         e.getMessage());
             }
         } catch (IOException | DBException e) {
             throw new JournalUnavailableException(
-                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check space and rights",
+                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check the free disk space and the permissions",
                     e);
         }
     }
@@ -107,7 +107,7 @@ public final class LevelDbRewriter {
             copyIndex(reader, db, id -> dropped.contains(id) || added.containsKey(id), names);
         } catch (IOException | UncheckedIOException | DBException e) {
             throw new JournalUnavailableException(
-                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check space and rights",
+                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check the free disk space and the permissions",
                     e);
         }
     }
@@ -207,7 +207,7 @@ public final class LevelDbRewriter {
                     }
                 });
             } catch (UncheckedIOException e) {
-                LOG.warn("the events of {} could be copied in part only: {}", persistenceId, e.getMessage());
+                LOG.warn("the events of {} could only be partly copied: {}", persistenceId, e.getMessage());
                 batch.isDamaged = last == Long.MAX_VALUE;
             }
             batch.index(persistenceId, usedMillis(reader, persistenceId));

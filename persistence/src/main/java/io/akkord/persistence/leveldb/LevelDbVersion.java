@@ -31,8 +31,8 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
         int version = stored();
         if (version > ClusterVersion.NEWEST) {
             throw new JournalVersionException(
-                    "the journal " + journal + " has version " + version + ", and this program knows "
-                            + ClusterVersion.NEWEST + "; start an Akkord at least as new as the one that wrote it");
+                    "the journal " + journal + " has version " + version + ", but this program supports "
+                            + ClusterVersion.NEWEST + "; use an Akkord release at least as new as the one that wrote it");
         }
         return version;
     }

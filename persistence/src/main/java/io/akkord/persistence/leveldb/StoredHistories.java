@@ -63,7 +63,7 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
         try {
             return StoredMessages.parse(value, number);
         } catch (InvalidProtocolBufferException e) {
-            throw new UncheckedIOException("event " + number + " is not Akka's", e);
+            throw new UncheckedIOException("event " + number + " is not in Akka's format", e);
         }
     }
 

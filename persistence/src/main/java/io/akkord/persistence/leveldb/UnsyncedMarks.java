@@ -63,7 +63,7 @@ final class UnsyncedMarks implements AutoCloseable {
         try {
             return new IndexKeys(db).unsyncedMarks();
         } catch (UncheckedIOException e) {
-            LOG.warn("the journal's list of unsynced marks cannot be read: {}", e.getMessage());
+            LOG.warn("the journal's list of unsynced high-water marks cannot be read: {}", e.getMessage());
             return Collections.emptyNavigableMap();
         }
     }
@@ -125,7 +125,7 @@ final class UnsyncedMarks implements AutoCloseable {
             files.sync(notes.values());
             delete(db, notes.keySet());
         } catch (IOException | DBException e) {
-            LOG.warn("{} new marks cannot be synced; the next start writes them again: {}", notes.size(), e.toString());
+            LOG.warn("{} new high-water marks cannot be synced; the next start writes them again: {}", notes.size(), e.toString());
         }
     }
 

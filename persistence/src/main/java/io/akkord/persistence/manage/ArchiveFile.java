@@ -142,20 +142,20 @@ record ArchiveFile(Path path) {
         int computed = (int) crc.getValue();
         if (in.readInt() != computed) {
             throw new UnreadableArchiveException(
-                    path + " is damaged: its bytes do not give its checksum; export the graph again", null);
+                    path + " is damaged: its content does not match its checksum; export the graph again", null);
         }
         return true;
     }
 
     private int requireFormat(DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
-            throw new UnreadableArchiveException(path + " is no exported graph", null);
+            throw new UnreadableArchiveException(path + " is not an exported graph", null);
         }
         int format = in.readInt();
         if (format != FORMAT && format != WITHOUT_FILES) {
             throw new JournalVersionException(
-                    path + " is an exported graph of format " + format + ", and this program knows " + FORMAT
-                            + "; start an Akkord at least as new as the one that made it");
+                    path + " is an exported graph of format " + format + ", but this program supports " + FORMAT
+                            + "; use an Akkord release at least as new as the one that created it");
         }
         return format;
     }

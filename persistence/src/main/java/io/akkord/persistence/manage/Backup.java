@@ -117,7 +117,7 @@ public final class Backup {
             Supplier<GraphJournal> journal, Optional<ResultSource> results, BackupSource cluster, Path directory) {
         Path target = directory.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            throw new JournalUnavailableException(target + " is there already; name a new directory for the backup");
+            throw new JournalUnavailableException(target + " already exists; specify a new directory for the backup");
         }
         try {
             Path above = Files.createDirectories(Objects.requireNonNull(target.getParent()));
@@ -132,7 +132,7 @@ public final class Backup {
             }
         } catch (IOException | UncheckedIOException e) {
             throw new JournalUnavailableException(
-                    "the backup " + target + " cannot be written: " + e + "; check space and rights", e);
+                    "the backup " + target + " cannot be written: " + e + "; check the free disk space and the permissions", e);
         }
     }
 
@@ -181,7 +181,7 @@ public final class Backup {
         }
         List<String> flaws = new ArrayList<>();
         damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
-        brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is not whole: " + flaw));
+        brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is incomplete: " + flaw));
         long journal = BackupManifest.digest(
                 ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
         new BackupManifest(journal, checksums, flaws).writeBeside(directory.resolve("journal"));

@@ -34,7 +34,7 @@ public record DiscardedEvents(String persistenceId, long kept, long events, long
                 }
             });
         } catch (UncheckedIOException e) {
-            LOG.debug("what is behind a damaged block is not counted", e);
+            LOG.debug("events after a damaged block are not counted", e);
         }
         return new DiscardedEvents(persistenceId, kept, counts[0], counts[1]);
     }
@@ -52,7 +52,7 @@ public record DiscardedEvents(String persistenceId, long kept, long events, long
 
     @Override
     public String toString() {
-        return "the " + events + " events of " + persistenceId + " behind event " + kept
+        return "the " + events + " events of " + persistenceId + " after event " + kept
                 + (completions == 0 ? "" : ", with " + completions + " completed tasks, which run again");
     }
 }

@@ -126,8 +126,8 @@ public final class GraphTransfer {
                     return false;
                 }
                 throw new GraphRejectedException("graph " + graph + " is in " + place + " already, and ends at "
-                        + present.get() + ", the file's at " + archive.digest()
-                        + "; prune that one first, or import into another directory");
+                        + present.get() + ", while the exported graph ends at " + archive.digest()
+                        + "; prune the existing graph first, or import into another directory");
             }
             requireOwnName(edit.histories(), graph, archive);
             if (checkpoints.isAnothers(graph, digests(archive))) {

@@ -120,7 +120,7 @@ public final class JournalEdit implements HistoryEdit {
             Files.delete(fresh.resolve(UNFINISHED));
             exchange(fresh, old);
         } catch (IOException e) {
-            throw new UncheckedIOException("the journal " + journal + " cannot be exchanged for " + fresh, e);
+            throw new UncheckedIOException("the journal " + journal + " cannot be replaced with " + fresh, e);
         }
     }
 
@@ -135,8 +135,8 @@ public final class JournalEdit implements HistoryEdit {
     /** What a change that was broken off has left is gone by now: this is somebody's copy, for example. */
     private static void requireFree(Path place) {
         if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
-            throw new JournalUnavailableException("the journal cannot be written anew, as that needs the name " + place
-                    + ", and there is something already; rename it, or delete it if nobody needs it");
+            throw new JournalUnavailableException("the journal cannot be rewritten, because the temporary path " + place
+                    + " already exists; rename it, or delete it if it is not needed");
         }
     }
 

@@ -64,7 +64,7 @@ public final class JournalRepair {
             LevelDbRewriter.rewrite(reader, fresh, kept(reader, persistenceId, last), anew);
             return exchange(fresh, ends);
         } catch (IOException e) {
-            throw new UncheckedIOException("the journal " + journal + " cannot be exchanged", e);
+            throw new UncheckedIOException("the journal " + journal + " cannot be replaced", e);
         }
     }
 

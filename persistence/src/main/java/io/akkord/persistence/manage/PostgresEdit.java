@@ -89,8 +89,7 @@ public final class PostgresEdit implements HistoryEdit {
         if (!right.tryFound()) {
             String holders = right.holders().orElse("somebody");
             throw new JournalOpenElsewhereException(
-                    "the journal " + access + " is in use by " + holders + ". Coordinators delete by themselves what"
-                            + " akkord.journal.keep-graphs and keep-for say; for anything else end them first",
+                    "the journal " + access + " is in use by " + holders + ". Coordinators prune automatically according to akkord.journal.keep-graphs and keep-for; for any other change, stop them first",
                     holders);
         }
     }

@@ -54,7 +54,7 @@ public final class Restore {
             if (!edit.histories().persistenceIds().isEmpty()) {
                 throw new JournalUnavailableException(
                         "the journal " + place
-                                + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has made");
+                                + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has created");
             }
             NeededFiles files = new NeededFiles(store, leftOut -> {});
             for (String id : backup.persistenceIds()) {

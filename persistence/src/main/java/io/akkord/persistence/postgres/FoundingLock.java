@@ -82,7 +82,7 @@ public final class FoundingLock implements AutoCloseable {
                 return row.next() ? Optional.ofNullable(row.getString(1)) : Optional.empty();
             }
         } catch (SQLException | RuntimeException e) {
-            LOG.debug("who holds the right to found is unknown", e);
+            LOG.debug("the holder of the lock for founding the cluster is unknown", e);
             return Optional.empty();
         }
     }

@@ -129,7 +129,7 @@ public final class JournalPool implements AutoCloseable {
             return borrow();
         } catch (SQLException e) {
             SQLException cause = PostgresProblems.redacted(e, Redaction::message);
-            throw new JournalUnavailableException("the database gives no connection: " + cause.getMessage(), cause);
+            throw new JournalUnavailableException("no database connection is available: " + cause.getMessage(), cause);
         }
     }
 
@@ -138,7 +138,7 @@ public final class JournalPool implements AutoCloseable {
         try {
             return source.getConnection();
         } catch (SQLTransientConnectionException e) {
-            LOG.debug("all idle connections to the database are given up", Redaction.exception(e, Redaction::message));
+            LOG.debug("all idle connections to the database are closed", Redaction.exception(e, Redaction::message));
             dropAll();
             return source.getConnection();
         }

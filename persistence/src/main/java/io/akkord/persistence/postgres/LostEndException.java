@@ -11,8 +11,6 @@ public final class LostEndException extends AkkordException {
 
     LostEndException(String persistenceId, long missing) {
         super("event " + missing + " of " + persistenceId
-                + " was committed, and the database does not have it: it has lost"
-                + " its end, as in a failover to a standby that was behind. The journal is read again, and goes on from what"
-                + " is there");
+                + " was committed, but is missing: the database has lost its latest events, possibly in a failover to a lagging standby. The journal is read again, and work resumes from the remaining events");
     }
 }

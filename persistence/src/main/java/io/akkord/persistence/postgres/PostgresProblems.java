@@ -45,21 +45,21 @@ public final class PostgresProblems {
         String state = cause.getSQLState() == null ? "" : cause.getSQLState();
         String said = Redaction.message(firstLine(cause.getMessage()), access.url());
         return switch (state) {
-            case "28P01", "28000" -> "the server does not let the user " + access.user() + " in (" + said + "); set "
+            case "28P01", "28000" -> "the server rejected the login of user " + access.user() + " (" + said + "); set "
                     + SETTINGS + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
-            case "08004" -> "the server asks the user " + access.user() + " for a password and there is none (" + said
+            case "08004" -> "the server asks the user " + access.user() + " for a password, but none is set (" + said
                     + "); set the environment variable AKKORD_POSTGRESQL_PASSWORD";
-            case "3D000" -> "there is no such database (" + said + "); make it, or set " + SETTINGS + "url to another";
+            case "3D000" -> "there is no such database (" + said + "); create it, or set " + SETTINGS + "url to another";
             case NO_RIGHT -> "the user " + access.user() + " may not read and write the journal (" + said
                     + "); its owner can grant that: " + grants(access);
-            case READ_ONLY -> "the server takes no writes (" + said + "); name the primary";
+            case READ_ONLY -> "the server is read-only (" + said + "); specify the primary";
             case "42P01", "3F000" -> missingSchema(access);
-            case DUPLICATE -> "somebody wrote to it at the same moment (" + said + "); try again";
+            case DUPLICATE -> "another process wrote to it concurrently (" + said + "); try again";
             case "53300" -> "the server has no connection left (" + said + "); raise its max_connections, or lower "
                     + SETTINGS + "connections";
             default -> isOutage(cause)
                     ? said.contains("targetServerType")
-                            ? "no server there takes writes, only standbys answer; name the primary, or all of them:"
+                            ? "no server there accepts writes, only standbys answer; specify the primary, or all of them:"
                                     + " jdbc:postgresql://one:5432,other:5432/database"
                             : "no server answers there (" + said + "); is it running, and is " + SETTINGS + "url right?"
                     : said + " (SQL state " + state + ")";
@@ -76,7 +76,7 @@ public final class PostgresProblems {
     }
 
     static String missingSchema(PostgresAccess access) {
-        return "its schema " + access.schema() + " has no journal; make it once with: akkord journal create-schema";
+        return "its schema " + access.schema() + " has no journal; create it with: akkord journal create-schema";
     }
 
     private static String firstLine(@Nullable String message) {

@@ -154,7 +154,7 @@ public final class PostgresSchema implements StoredVersion {
             }
             LOG.warn(
                     "the user {} may not add the index of graphs to schema {}, so named graphs are not pruned; its owner"
-                            + " can add it with \"akkord journal create-schema\", and must grant the rights on its tables",
+                            + " can add it with \"akkord journal create-schema\", and must grant privileges on its tables",
                     access.user(),
                     access.schema());
         }
@@ -172,8 +172,8 @@ public final class PostgresSchema implements StoredVersion {
         }
         if (version > VERSION) {
             throw new JournalVersionException("the journal " + access.place()
-                    + " cannot be used: its tables have version " + version + ", and this program knows " + VERSION
-                    + "; start an Akkord at least as new as the one that made them");
+                    + " cannot be used: its tables have version " + version + ", but this program supports " + VERSION
+                    + "; use an Akkord release at least as new as the one that created them");
         }
         if (version < 1) {
             throw unusable(PostgresProblems.missingSchema(access));

@@ -52,7 +52,7 @@ public final class PostgresSnapshots {
             LOG.warn(
                     "a snapshot of {} is left out: {}",
                     persistenceId,
-                    record.problem().orElse("it is of another id"));
+                    record.problem().orElse("it belongs to another id"));
             return;
         }
         found.add(new StoredSnapshot(record.last(), wallMillis, record.state()));

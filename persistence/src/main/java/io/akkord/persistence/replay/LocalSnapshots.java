@@ -184,7 +184,7 @@ public final class LocalSnapshots {
             throw new IOException(problem.get());
         }
         if (!record.isOf(persistenceId)) {
-            throw new IOException("it is of another persistence id");
+            throw new IOException("it belongs to another persistence id");
         }
         return Optional.of(new StoredSnapshot(record.last(), part(file, 3), record.state()));
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public sealed interface PastMoment {
 
-    String CAN_TELL = " is the first after which the journal can tell the state";
+    String CAN_TELL = " is the first event at which the state can be reconstructed";
 
     /** How many events come first. */
     int eventsBefore(List<? extends StoredEvent<?>> events);
@@ -34,7 +34,7 @@ public sealed interface PastMoment {
         }
         return instant(text)
                 .<PastMoment>map(AtInstant::new)
-                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is no moment; give the number of an"
+                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not a valid point in the history; specify the number of an"
                         + " event, an instant such as 2026-11-21T14:00:00Z, or last"));
     }
 
@@ -81,7 +81,7 @@ public sealed interface PastMoment {
             if (number > before + events.size() || number < first) {
                 throw new IllegalArgumentException("there are events " + (before + 1) + " to "
                         + (before + events.size()) + ", so none at " + number
-                        + (first > before ? "; what came before was deleted, and " + first + CAN_TELL : ""));
+                        + (first > before ? "; earlier events were deleted, and " + first + CAN_TELL : ""));
             }
             return (int) (number - before);
         }
@@ -97,7 +97,7 @@ public sealed interface PastMoment {
             }
             int least = least(events);
             if (count < least) {
-                throw new IllegalArgumentException("what came before was deleted, and event "
+                throw new IllegalArgumentException("earlier events were deleted, and event "
                         + events.get(least - 1).number() + " of "
                         + Instant.ofEpochMilli(events.get(least - 1).wallMillis()) + CAN_TELL);
             }

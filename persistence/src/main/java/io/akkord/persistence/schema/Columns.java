@@ -36,8 +36,7 @@ final class Columns {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" is no " + type.getSimpleName()
-                            + " here; a newer Akkord wrote it: start one that is at least as new",
+                    "\"" + name + "\" is not a known " + type.getSimpleName() + "; a newer Akkord wrote it: use a release that is at least as new",
                     e);
         }
     }

@@ -89,13 +89,13 @@ final class SchemaTable<E> implements EventSchema<E> {
         TreeMap<Integer, Reader<E>> versions = readers.get(stored.type());
         if (versions == null) {
             throw new SchemaException("the event type \"" + stored.type() + "\" version " + stored.version()
-                    + " is unknown here; a newer Akkord wrote it: start one that is at least as new");
+                    + " is unknown here; a newer Akkord wrote it: use a release that is at least as new");
         }
         Reader<E> reader = versions.get(stored.version());
         if (reader == null) {
             throw new SchemaException("the event type \"" + stored.type() + "\" has version " + stored.version()
                     + ", and versions " + versions.keySet()
-                    + " can be read here; a newer Akkord wrote it: start one that is at least as new");
+                    + " can be read here; a newer Akkord wrote it: use a release that is at least as new");
         }
         return reader;
     }

@@ -25,7 +25,7 @@ final class StateCheck {
     private StateCheck(GraphJournal histories, Consumer<Finding> findings) {
         this.histories = histories;
         this.findings = findings;
-        this.advice = "; to derive the index anew, stop the coordinators and run: akkord journal repair " + CATALOGUE
+        this.advice = "; to rebuild the index, stop the coordinators and run: akkord journal repair " + CATALOGUE
                 + " --keep 0";
     }
 

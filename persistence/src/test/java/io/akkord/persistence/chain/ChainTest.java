@@ -70,7 +70,7 @@ class ChainTest {
 
         assertThat(damageOf(List.of(r.get(0), r.get(2))).message())
                 .contains("event 2")
-                .contains("event 3 stands in its place")
+                .contains("event 3 was found in its place")
                 .contains("--keep 1");
         assertThat(damageOf(List.of(r.get(0), r.get(1), r.get(1))).kind()).isEqualTo(Damage.Kind.GAP);
         assertThat(damageOf(List.of(r.get(1), r.get(0))).number()).isEqualTo(1);

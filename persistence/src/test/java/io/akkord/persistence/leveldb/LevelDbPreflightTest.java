@@ -139,7 +139,7 @@ class LevelDbPreflightTest {
         write(1);
         Files.write(journal().resolve("CURRENT"), new byte[0]);
 
-        assertRefused("is not whole", "CURRENT names \"\"");
+        assertRefused("is incomplete", "CURRENT names \"\"");
     }
 
     @Test
@@ -158,7 +158,7 @@ class LevelDbPreflightTest {
         Files.write(manifest, new byte[0]);
         assertRefused("is empty");
         Files.delete(manifest);
-        assertRefused("which is no MANIFEST here");
+        assertRefused("which is not an existing MANIFEST file");
     }
 
     @Test

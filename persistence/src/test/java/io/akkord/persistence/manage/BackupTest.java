@@ -269,7 +269,7 @@ class BackupTest {
         stream.movesLeft = Integer.MAX_VALUE;
 
         assertThat(take(stream).brokenStreams().get("s")).contains("pause it");
-        assertThat(damage()).singleElement().asString().contains("stream s is not whole");
+        assertThat(damage()).singleElement().asString().contains("stream s is incomplete");
         assertThat(copied()).noneMatch(id -> id.contains("stream"));
     }
 

@@ -22,7 +22,7 @@ class FoundBySeedsTest {
             75781L,
             "the result of a cancelled body is dropped although a later attempt waits (CancelledBodyTest)",
             15872L,
-            "workers that do not reach each other do not take results from each other for ever (BrokenLinksTest)",
+            "workers that cannot reach each other do not take results from each other for ever (BrokenLinksTest)",
             29211L);
 
     @TestFactory

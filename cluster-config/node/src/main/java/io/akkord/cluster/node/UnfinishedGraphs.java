@@ -61,7 +61,7 @@ final class UnfinishedGraphs {
                     .toCompletableFuture()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.warn("it cannot be said which graphs earlier programs left unfinished in {}", directory, e);
+            LOG.warn("could not determine which graphs earlier programs left unfinished in {}", directory, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -94,15 +94,15 @@ final class UnfinishedGraphs {
     }
 
     private static String forgotten(List<GraphStatus> graphs) {
-        return "unfinished work of earlier programs is forgotten: " + named(graphs, 0);
+        return "unfinished work of earlier programs was cancelled: " + named(graphs, 0);
     }
 
     private String waiting(List<GraphStatus> graphs, int more) {
         String first = graphs.get(0).id().value();
-        return "unfinished work of earlier programs waits in " + directory + ": " + named(graphs, more)
-                + ". To go on, submit it again under its name (or start its stream), ask attach(\"" + first
-                + "\") for its result, or set akkord.local.resume=on; to forget it, attach(\"" + first
-                + "\").cancel(\"...\") or akkord.local.resume=forget";
+        return "unfinished work of earlier programs is waiting in " + directory + ": " + named(graphs, more)
+                + ". To resume a graph, submit it again under its name (or start its stream), ask attach(\"" + first
+                + "\") for its result, or set akkord.local.resume=on; to discard it, call attach(\"" + first
+                + "\").cancel(\"...\") or set akkord.local.resume=forget";
     }
 
     private static String named(List<GraphStatus> graphs, int more) {
@@ -110,7 +110,7 @@ final class UnfinishedGraphs {
         return graphs.stream()
                         .limit(NAMED)
                         .map(graph ->
-                                graph.id() + " (" + graph.recorded() + " of " + graph.tasks() + " tasks are kept)")
+                                graph.id() + " (" + graph.recorded() + " of " + graph.tasks() + " tasks completed)")
                         .collect(Collectors.joining(", "))
                 + (unnamed > 0 ? " and " + unnamed + " more" : "");
     }

@@ -66,7 +66,7 @@ class SecureClusterTest {
         Appender<ILoggingEvent> log = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                if (event.getMessage().endsWith("has made a line to this node")) {
+                if (event.getMessage().endsWith("has connected to this node")) {
                     lines.add(String.valueOf(event.getArgumentArray()[0]));
                 }
             }

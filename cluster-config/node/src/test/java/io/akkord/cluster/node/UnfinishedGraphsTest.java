@@ -120,7 +120,7 @@ class UnfinishedGraphsTest {
                     .singleElement()
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .asString()
-                    .contains("report (1 of 2 tasks are kept)", "under its name", "akkord.local.resume=forget");
+                    .contains("report (1 of 2 tasks completed)", "under its name", "akkord.local.resume=forget");
             assertThat(node.access()
                             .admin()
                             .describe(new GraphId("report"))
@@ -129,7 +129,7 @@ class UnfinishedGraphsTest {
                     .isEqualTo("PAUSED");
 
             assertThat(other.compute(Task.literal(3))).isEqualTo(3);
-            assertThat(status(other).message().orElseThrow()).contains("goes on when it is submitted again");
+            assertThat(status(other).message().orElseThrow()).contains("resumes when it is submitted again");
             assertThat(RUNS).hasValue(before);
             assertThat(other.compute("report", work())).isEqualTo(11);
         }

@@ -118,7 +118,7 @@ public final class DatabaseFiles {
                 damages.add(FileDamage.at(
                         file.getFileName().toString(),
                         Math.min(size, file.toFile().length()),
-                        "the file has " + file.toFile().length() + " bytes, and had " + size));
+                        "the file has " + file.toFile().length() + " bytes, but should have " + size));
             }
         });
     }

@@ -72,7 +72,7 @@ final class LogFile {
             int type = bytes.get(at + 6);
             if (type == 0 && length == 0 && isBlank(at, Math.min(block + BLOCK, bytes.limit()))) {
                 if (block + BLOCK < end) {
-                    damage(at, "zeroes stand where records were");
+                    damage(at, "records were overwritten with zeroes");
                 }
                 return;
             }
@@ -104,9 +104,9 @@ final class LogFile {
         int stored = bytes.getInt(at);
         int computed = MaskedCrc.of(bytes, at + 6, length + 1);
         if (stored != computed) {
-            return String.format("the checksum is %08x, but the bytes give %08x", stored, computed);
+            return String.format("the checksum is %08x, but the computed checksum is %08x", stored, computed);
         }
-        return type < FULL || type > LAST ? "a piece is of type " + type + ", which there is not" : "";
+        return type < FULL || type > LAST ? "a fragment has the unknown type " + type : "";
     }
 
     private void damage(int at, String what) {

@@ -28,12 +28,12 @@ final class Manifest {
                 manifest.apply(entry.bytes());
             } catch (BufferUnderflowException | IllegalArgumentException e) {
                 manifest.damages.add(FileDamage.at(
-                        file.getFileName().toString(), entry.offset(), "the record is none of a manifest"));
+                        file.getFileName().toString(), entry.offset(), "the record is not a manifest record"));
             }
         }
         if (manifest.nextFile == 0) {
             manifest.damages.add(
-                    FileDamage.at(file.getFileName().toString(), 0, "it does not say what files there are"));
+                    FileDamage.at(file.getFileName().toString(), 0, "it does not list the database's files"));
         }
         return manifest;
     }

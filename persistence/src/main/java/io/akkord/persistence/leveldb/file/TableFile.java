@@ -79,7 +79,7 @@ final class TableFile {
     private void checkBlocks() {
         for (Block block : blocks) {
             if (block(block.offset(), block.size()).isEmpty()) {
-                damage(block.offset(), "a block of " + block.size() + " bytes does not give its checksum");
+                damage(block.offset(), "a block of " + block.size() + " bytes does not match its checksum");
             }
         }
     }

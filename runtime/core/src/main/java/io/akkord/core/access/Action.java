@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What a client asks of a cluster, as far as rights tell it apart. */
 public enum Action {
-    VIEW(Right.VIEWER, "look at graphs and nodes"),
+    VIEW(Right.VIEWER, "view graphs and nodes"),
     READ_JOURNAL(Right.VIEWER, "read the journal"),
     COORDINATE(Right.SUBMITTER, "use locks and shared values"),
     CONVERT_SIGNAL(Right.SUBMITTER, "send signals"),
@@ -23,7 +23,7 @@ public enum Action {
     DELETE(Right.SUBMITTER, "delete"),
     DRAIN(Right.OPERATOR, "drain"),
     UPGRADE(Right.OPERATOR, "upgrade"),
-    ACT_AS_NODE(Right.OPERATOR, "speak as a node to");
+    ACT_AS_NODE(Right.OPERATOR, "act as a node toward");
 
     private final Right needs;
     private final String verb;

@@ -42,7 +42,7 @@ public record Caller(String name, Users users) {
         if (graph.status().tasks() == 0 || owns(graph)) {
             return Optional.empty();
         }
-        String whose = graph.provenance().map(it -> "belongs to " + it.owner()).orElse("names no owner");
+        String whose = graph.provenance().map(it -> "belongs to " + it.owner()).orElse("has no owner");
         return Optional.of(lacks(Right.OPERATOR, action.phrase(graph.status().id() + ", which " + whose)));
     }
 
@@ -54,14 +54,14 @@ public record Caller(String name, Users users) {
 
     private String lacks(Right needed, String deed) {
         String who = name.isEmpty() ? "a client without a name" : name;
-        return who + " may not " + deed + ": that needs the right " + needed.word() + ", and " + has();
+        return who + " may not " + deed + ": that needs the role " + needed.word() + ", and " + has();
     }
 
     private String has() {
         String has = "has " + (right() == Right.NONE ? "none" : right().word());
         if (isUnnamed()) {
             return "it " + has + " (" + SETTING
-                    + "unnamed). Give your token with --token-file or AKKORD_TOKEN_FILE, or your"
+                    + "unnamed). Pass your token with --token-file or AKKORD_TOKEN_FILE, or your"
                     + " certificate with --certs";
         }
         return users.named(name).isPresent()

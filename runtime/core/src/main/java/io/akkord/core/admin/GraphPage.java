@@ -45,7 +45,7 @@ public record GraphPage(List<ListedGraph> graphs, int total, Map<String, Integer
         if (unanswered > 0) {
             throw new ClusterUnavailableException(
                     unanswered
-                            + " of the graphs did not answer, so the search may have missed some; ask again, and then look into the logs of the coordinators");
+                            + " of the graphs did not answer, so the search may have missed some; ask again, and then check the logs of the coordinators");
         }
         return graphs;
     }

@@ -54,7 +54,7 @@ public record GraphSummary(
     /** Of a graph that is there, and did not answer in this time. */
     public static GraphSummary notAnswering(GraphId id, Duration patience) {
         String message = "the graph did not answer within " + patience.toSeconds()
-                + " s; its coordinator is busy or starts, so ask again, and then look into its log";
+                + " s; its coordinator is busy or starting, so try again, and then check its log";
         return of(new GraphStatus(id, GraphStatus.State.NOT_ANSWERING, 0, 0, 0, 0, 0, 0, 0, 0, Optional.of(message)));
     }
 

@@ -29,9 +29,9 @@ public record PendingTasks(List<Retrying> retrying, int retryingCount, List<Wait
             long nextTryMillis) {
         /** What follows the task's name in a sentence. */
         public String describe() {
-            return "has failed " + failedTries + " of " + maxTries + " tries, last with " + exception
-                    + "; the next try is "
-                    + (nextTryMillis == 0 ? "under way" : "due at " + Instant.ofEpochMilli(nextTryMillis));
+            return "has failed " + failedTries + " of " + maxTries + " attempts, most recently with " + exception
+                    + "; the next attempt is "
+                    + (nextTryMillis == 0 ? "in progress" : "due at " + Instant.ofEpochMilli(nextTryMillis));
         }
     }
 

@@ -24,7 +24,7 @@ public final class ExposedValues {
     public static byte[] encode(String name, Object value, ValueEncoder encoder) {
         if (name.isEmpty() || name.length() > 200 || !UnicodeText.isWellFormed(name)) {
             throw new IllegalArgumentException(
-                    "the name of the exposed value is \"" + name + "\"; give 1 to 200 whole characters");
+                    "the name of the exposed value is \"" + name + "\"; use 1 to 200 valid Unicode characters");
         }
         byte[] encoded = OutsideValues.encode(value, "the exposed value \"" + name + "\"", encoder);
         if (encoded.length > MOST_BYTES) {

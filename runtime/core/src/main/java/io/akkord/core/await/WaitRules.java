@@ -63,11 +63,11 @@ public final class WaitRules {
     public static Optional<String> refusal(
             boolean ended, List<String> types, Optional<Awaited.Signal> taker, int untaken) {
         if (ended) {
-            return Optional.of("the graph has ended and takes no signal; submit another one");
+            return Optional.of("the graph has ended and no longer accepts signals; submit a new graph");
         }
         if (taker.isEmpty() && untaken >= MOST_UNTAKEN) {
             return Optional.of("the graph has " + untaken
-                    + " signals that no task has taken, and keeps no more; check their names, or send this one later");
+                    + " unread signals, which is the limit; check their names, or send this one later");
         }
         return taker.filter(signal -> !fits(types, signal.type()))
                 .map(signal -> "the signal \"" + signal.name() + "\" is a " + types.get(0)
@@ -97,11 +97,11 @@ public final class WaitRules {
                     + " was released, not used for a week, or scattered elsewhere; scatter it again";
         }
         return "there is no graph " + graph + "; " + (StandingGraphs.isPublished(graph.value()) ? "publish" : "submit")
-                + " it before what reads it";
+                + " it before the graph that reads it";
     }
 
     /** What a graph is told that names itself. */
     public static String itself(Awaited.Result result) {
-        return named(result) + " is of the very graph that waits for it; use the task itself as the input";
+        return named(result) + " belongs to the same graph that waits for it; use the task itself as the input";
     }
 }

@@ -57,7 +57,7 @@ public final class IntMap<V> {
      */
     public void put(int key, V value) {
         if (key < 0) {
-            throw new IllegalArgumentException("the key is " + key + "; give one from 0 on");
+            throw new IllegalArgumentException("the key is " + key + "; it must not be negative");
         }
         int at = find(key);
         if (keys[at] == FREE) {

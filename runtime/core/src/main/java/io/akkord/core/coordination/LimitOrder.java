@@ -54,8 +54,8 @@ public final class LimitOrder {
                                     + " waits for it while it holds "
                                     + (inner.equals(outer)
                                             ? "that limit"
-                                            : "\"" + outer + "\", which others take the other way round")
-                                    + "; return the task by flatMap instead of waiting for it, or take the limit off one of them");
+                                            : "\"" + outer + "\", which other tasks acquire in the opposite order")
+                                    + "; return the task from flatMap instead of waiting for it, or remove the limit from one of the tasks");
                 }
                 within.computeIfAbsent(outer, name -> new TreeSet<>()).add(inner);
             }

@@ -85,7 +85,7 @@ final class AttemptHistory {
                     .forEach(attempt -> end(
                             attempt,
                             End.MISSING,
-                            "its worker did not have it any more, or it failed beside another one",
+                            "its worker no longer had it, or it failed while another attempt was active",
                             number,
                             wallMillis));
         } else if (event instanceof GraphEvent.TasksRetracted retracted && indexOf(retracted.tasks(), task) >= 0) {
@@ -93,16 +93,16 @@ final class AttemptHistory {
                     .forEach(attempt -> end(
                             attempt,
                             End.RETRACTED,
-                            "its worker gave it back before it was started: another one had an idle slot",
+                            "its worker returned it unstarted, because another worker had an idle slot",
                             number,
                             wallMillis));
         } else if (event instanceof GraphEvent.TaskCancelled cancelled
                 && (cancelled.task() == task || indexOf(cancelled.skipped(), task) >= 0)) {
             endAll(End.OVERTAKEN, "a future was cancelled", number, wallMillis);
         } else if (event instanceof GraphEvent.TasksSkipped skipped && indexOf(skipped.tasks(), task) >= 0) {
-            endAll(End.OVERTAKEN, "nothing needed it any more", number, wallMillis);
+            endAll(End.OVERTAKEN, "it was no longer needed", number, wallMillis);
         } else if (event instanceof GraphEvent.TasksRevived again && indexOf(again.tasks(), task) >= 0) {
-            endAll(End.OVERTAKEN, "something that it needs had failed", number, wallMillis);
+            endAll(End.OVERTAKEN, "an upstream task had failed", number, wallMillis);
             all.stream().reduce((earlier, later) -> later).ifPresent(last -> revived.set(last.dispatch.attempt() + 1));
         } else if (event instanceof GraphEvent.GraphCompleted) {
             endAll(End.OVERTAKEN, "the graph ended", number, wallMillis);
@@ -125,7 +125,7 @@ final class AttemptHistory {
                     attempt,
                     End.WORKER_LOST,
                     attempt.executing
-                            ? "its worker was lost while the body was running"
+                            ? "its worker was lost while the task was running"
                             : "its worker was lost while it waited there, as far as is known",
                     number,
                     wallMillis);

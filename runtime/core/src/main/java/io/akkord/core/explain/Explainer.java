@@ -193,7 +193,7 @@ public final class Explainer implements EventSink {
             return "waits " + past.waits().describe(task);
         }
         return past.adoptedWorkers() == 0
-                ? "no worker could be given tasks when the journal ended"
+                ? "no worker was available at the end of the journal"
                 : "all its inputs are recorded; no worker has taken it yet"
                         + (past.restrictions(task).isEmpty() ? "" : ", and it needs " + past.restrictions(task));
     }
@@ -226,7 +226,7 @@ public final class Explainer implements EventSink {
         if (begin > 0) {
             all.add(
                     "the journal begins at event " + begin
-                            + ": what happened before was deleted (akkord.journal.keep-events), and is not in this explanation");
+                            + ": earlier events were deleted (akkord.journal.keep-events) and are not part of this explanation");
         }
         if (attempts.count() > 0 && past.waits().awaits(task)) {
             all.add("before it was dispatched it waited " + past.waits().describe(task));
@@ -241,7 +241,7 @@ public final class Explainer implements EventSink {
                 .anyMatch(attempt -> attempt.candidates().isEmpty());
         if (unknown && begin == 0) {
             all.add(
-                    "the journal does not say who could be given tasks when it was dispatched: an older Akkord wrote it");
+                    "the journal does not record which workers were available when the task was dispatched: an older Akkord wrote it");
         }
         if (timeline.ran(task) && inputs.stream().anyMatch(input -> input.endMicros() > timeline.start(task))) {
             all.add("an input ended after the task began: the clocks of its workers differ");

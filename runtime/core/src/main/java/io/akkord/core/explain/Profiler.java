@@ -161,21 +161,21 @@ public final class Profiler implements EventSink {
         RetryReport.message(state).ifPresent(notes::add);
         if (!isWhole && state.isSubmitted()) {
             notes.add(
-                    "the oldest events were deleted (akkord.journal.keep-events): the figures are of what came after");
+                    "the oldest events were deleted (akkord.journal.keep-events): the metrics cover only the remaining events");
         }
         if (!state.isEnded()) {
             notes.add(
-                    "it has not ended: the figures are as of its last event, and tasks that ran then count as idle time");
+                    "the graph has not ended: the metrics are as of its last event, and tasks that were still running count as idle time");
         }
         if (state.counts().attemptsLost() + state.counts().recomputed() > 0) {
             notes.add(state.counts().attemptsLost() + " attempts were lost and "
-                    + state.counts().recomputed() + " results made again: they count as idle time");
+                    + state.counts().recomputed() + " results were recomputed: they count as idle time");
         }
         if (ran().anyMatch(task -> slots.slots(timeline.worker(task)) == 0)) {
-            notes.add("the journal does not say how many slots some workers had: their idle time is left out");
+            notes.add("the journal does not record how many slots some workers had: their idle time is left out");
         }
         if (ran().anyMatch(task -> timeline.run(task) == Integer.MAX_VALUE)) {
-            notes.add("tasks ran for more than 35 minutes, which is the most that the journal records of one");
+            notes.add("tasks ran for more than 35 minutes, which is the longest run time that the journal can record");
         }
         return notes;
     }

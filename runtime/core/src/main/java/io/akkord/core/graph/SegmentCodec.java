@@ -142,7 +142,7 @@ public final class SegmentCodec {
                 version > WITHOUT_PARTS ? in.ints() : PartColumn.NONE,
                 version > WITHOUT_MERGED ? in.ints() : new int[0]);
         if (!in.atEnd()) {
-            throw new IllegalArgumentException("the segment goes on after its end");
+            throw new IllegalArgumentException("the segment has trailing bytes");
         }
         return segment;
     }

@@ -40,8 +40,8 @@ public final class SegmentComparison {
             CompiledGraph graph, GraphSegment known, GraphSegment given, ValueComparison values) {
         return new SegmentComparison(graph, known, given, values)
                 .firstDifference()
-                .map(difference -> "the name is taken by other work: " + difference
-                        + ". A name belongs to what was first submitted under it; choose another");
+                .map(difference -> "the name is already used by a different graph: " + difference
+                        + ". A name identifies the first graph that was submitted under it; choose another name");
     }
 
     private Optional<String> firstDifference() {
@@ -60,7 +60,7 @@ public final class SegmentComparison {
         if (known.taskCount() != given.taskCount()) {
             boolean isGone = known.taskCount() > both;
             return Optional.of("task " + name(isGone ? known : given, both) + " is only in the "
-                    + (isGone ? "graph that is there" : "new one"));
+                    + (isGone ? "existing graph" : "new graph"));
         }
         return known.outputNames().equals(given.outputNames()) && Arrays.equals(known.outputs(), given.outputs())
                 ? Optional.empty()
@@ -74,7 +74,7 @@ public final class SegmentComparison {
             return "calls " + now.displayName() + ", not " + before.displayName();
         }
         if (!isSameCaptured(before, now)) {
-            return "has captured other values";
+            return "has captured different values";
         }
         if (!name(known, i).equals(name(given, i))) {
             return "had the key " + name(known, i);
@@ -88,7 +88,7 @@ public final class SegmentComparison {
         if (!Arrays.equals(known.partsOf(i), given.partsOf(i))) {
             return "reads other parts of its inputs";
         }
-        return isSameOptions(i) ? "" : "has other options";
+        return isSameOptions(i) ? "" : "has different options";
     }
 
     /** The rows of earlier segments are the graph's. */

@@ -74,7 +74,7 @@ public final class RunHistory implements EventSink {
     public String describe(Runs.Mark mark) {
         return switch (mark.kind()) {
             case TASK_FAILED -> "task " + graph().key(mark.subject()) + " failed";
-            case TRY_FAILED -> "a try of " + graph().key(mark.subject()) + " failed";
+            case TRY_FAILED -> "an attempt of " + graph().key(mark.subject()) + " failed";
             case WORKER_LOST -> "the worker at " + workers().node(mark.subject()) + " was lost";
             case EPOCH_BEGAN -> "epoch " + mark.subject() + " began";
         };

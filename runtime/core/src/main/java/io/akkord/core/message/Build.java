@@ -23,9 +23,7 @@ public record Build(int protocol, String release) {
         return protocol == other.protocol
                 ? Optional.empty()
                 : Optional.of(name + " is " + this + ", but " + otherName + " is " + other
-                        + ". All nodes and clients of a cluster need the same protocol: start the newcomer with the release"
-                        + " that the cluster runs, or end all nodes of the cluster and start them with the other one; its"
-                        + " graphs go on");
+                        + ". All nodes and clients of a cluster need the same protocol: start the joining process with the release that the cluster runs, or stop all nodes and restart them with the other release; the graphs then resume");
     }
 
     @Override

@@ -44,11 +44,11 @@ public final class Accounts {
         Account account = account(owner);
         String setting = " (akkord.access.users." + owner + ".";
         if (quota.openGraphs() > 0 && account.open >= quota.openGraphs()) {
-            return Optional.of(owner + " has " + account.open + " graphs open, and may have " + quota.openGraphs()
+            return Optional.of(owner + " has " + account.open + " graphs open, and the quota is " + quota.openGraphs()
                     + setting + "open-graphs). Wait for one to end, or cancel one: akkord list --owner " + owner);
         }
         if (quota.storedBytes() > 0 && account.bytes >= quota.storedBytes()) {
-            return Optional.of("the graphs of " + owner + " have stored " + account.bytes + " bytes, and may store "
+            return Optional.of("the graphs of " + owner + " have stored " + account.bytes + " bytes, and the quota is "
                     + quota.storedBytes() + setting + "stored-bytes). Delete some: akkord delete GRAPH");
         }
         put(graph, new Charge(account, 0, true, false));

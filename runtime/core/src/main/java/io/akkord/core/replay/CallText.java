@@ -42,7 +42,7 @@ public final class CallText {
      */
     public static String divergence(CallTable calls, String instead, int expected, int binding) {
         String before = of(SegmentCodec.decode(calls.segment(expected)));
-        return "it " + instead + " where an earlier try called " + before
+        return "it " + instead + " where an earlier attempt called " + before
                 + (instead.equals(calling(before)) ? " with other arguments or another key" : "")
                 + (binding == expected ? "" : ", and it leaves out " + of(SegmentCodec.decode(calls.segment(binding))))
                 + ", which may have had an effect";

@@ -60,7 +60,7 @@ public final class Interventions {
     public Optional<String> acceptChangedCode(String by, long wallMillis) {
         return state.isSubmitted() && !state.isEnded()
                 ? changedCode.accept(by, wallMillis)
-                : Optional.of("the graph does not run: there is nothing to accept");
+                : Optional.of("the graph is not running: there is nothing to accept");
     }
 
     /** A client asks for the end at once; decided on by {@link GraphScheduler#decide}. */

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 final class Submission {
 
     private static final String LOST_END =
-            "the journal has lost its last events, as in a failover of its database to a standby that was behind,";
+            "the journal has lost its last events, possibly in a database failover to a lagging standby,";
 
     private final GraphView state;
     private final Recorder recorder;
@@ -96,12 +96,11 @@ final class Submission {
         }
         if (!state.isSubmitted() || state.isSealed() || state.isEnded()) {
             return refusal("the graph is " + (state.isSubmitted() ? "sealed" : "unknown")
-                    + " and takes no further tasks; open another one");
+                    + " and accepts no further tasks; open a new graph");
         }
         if (state.hasLostEvents()) {
             return new SubmissionReply.Refused(
-                    LOST_END + " and what lost tasks did already could pass for the work of new ones: the graph"
-                            + " finishes what it has and takes no further tasks; open another one");
+                    LOST_END + " and the effects of the lost tasks could be mistaken for those of new tasks: the graph finishes its existing tasks and accepts no further tasks; open a new graph");
         }
         if (isEarly(sequence)) {
             return new SubmissionReply.Refused("extension " + sequence + " came before extension "
@@ -174,8 +173,7 @@ final class Submission {
     void endAsRenumbered(long wallMillis) {
         cancel(
                 LOST_END
-                        + " while tasks were still to add further ones: what these did already could pass for the work of"
-                        + " others. Look at the effects of the graph, and submit it again under another name",
+                        + " while the graph could still grow: the effects of the lost tasks could be mistaken for those of other tasks. Check the effects of the graph, and submit it again under another name",
                 wallMillis);
     }
 

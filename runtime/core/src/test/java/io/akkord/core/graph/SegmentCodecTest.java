@@ -82,7 +82,7 @@ class SegmentCodecTest {
         byte[] encoded = SegmentCodec.encode(compile(Task.call(Sums.SEVEN)));
         assertThatThrownBy(() -> SegmentCodec.decode(Arrays.copyOf(encoded, encoded.length + 1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("goes on after its end");
+                .hasMessageContaining("has trailing bytes");
         assertThatThrownBy(() -> SegmentCodec.decode(Arrays.copyOf(encoded, encoded.length - 1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("ends early");

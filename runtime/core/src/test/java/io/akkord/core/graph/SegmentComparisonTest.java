@@ -70,9 +70,9 @@ class SegmentComparisonTest {
         assertThat(refusal(segment(plan(LOAD, 1, "a", TWICE, 0))).orElseThrow())
                 .contains("task Sums.twice#1 calls Sums.twice, not Sums.next");
         assertThat(refusal(segment(plan(LOAD, 1, "a", NEXT, 3))).orElseThrow())
-                .contains("task Sums.next#1 has other options");
-        assertThat(refusal(segment(KNOWN.map(NEXT))).orElseThrow()).contains("task Sums.next#3 is only in the new one");
+                .contains("task Sums.next#1 has different options");
+        assertThat(refusal(segment(KNOWN.map(NEXT))).orElseThrow()).contains("task Sums.next#3 is only in the new graph");
         assertThat(refusal(segment(Task.call(LOAD, 1L).withKey("a"))).orElseThrow())
-                .contains("task Sums.next#1 is only in the graph that is there");
+                .contains("task Sums.next#1 is only in the existing graph");
     }
 }

@@ -74,7 +74,7 @@ class LostEndTest {
         assertThat(bench.recorded())
                 .as("the result of the call, as that of the extension")
                 .isEmpty();
-        assertThat(refusal.orElse("")).contains("open another one");
+        assertThat(refusal.orElse("")).contains("open a new graph");
         assertThat(bench.view().isEnded()).as("its futures go on").isFalse();
     }
 

@@ -44,7 +44,7 @@ class ResubmissionTest {
         assertThat(submit(first)).isEqualTo(SubmissionReply.TAKEN);
         assertThat(submit(parts(TaskOptions.DEFAULT.withPriority(1))))
                 .isInstanceOfSatisfying(SubmissionReply.Refused.class, refused -> assertThat(refused.why())
-                        .contains("has other options"));
+                        .contains("has different options"));
         assertThat(submit(first)).isEqualTo(SubmissionReply.TAKEN);
         assertThat(bench.journal).as("nothing of this is recorded").hasSize(recorded);
     }

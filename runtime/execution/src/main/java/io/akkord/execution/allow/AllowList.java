@@ -110,7 +110,7 @@ public final class AllowList {
     public void requireValue(String className) {
         if (!permitsValue(className)) {
             throw new NotAllowedException("class " + className + " is not allowed on this node: no entry of the setting"
-                    + " akkord.allow names it. Maybe add \"" + className + "\"" + packageAdvice(className)
+                    + " akkord.allow names it. To allow it, add \"" + className + "\"" + packageAdvice(className)
                     + " to akkord.allow on every worker");
         }
     }
@@ -136,7 +136,7 @@ public final class AllowList {
         String exact = className + "#" + method + descriptor;
         return new NotAllowedException("method " + exact + " is not allowed on this node: no entry of the setting"
                 + " akkord.allow covers it (a package covers public methods of public classes, a class all but private"
-                + " ones). Maybe add \"" + exact + "\"" + packageAdvice(className)
+                + " ones). To allow it, add \"" + exact + "\"" + packageAdvice(className)
                 + " to akkord.allow on every worker");
     }
 

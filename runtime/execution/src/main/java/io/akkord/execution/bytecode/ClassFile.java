@@ -80,7 +80,7 @@ public final class ClassFile {
         try (InputStream in = loader.getResourceAsStream(fileOf(name))) {
             if (in == null) {
                 throw new IOException(
-                        "Java does not give the class file of " + name + "; compile the program with javac");
+                        "Java does not provide the class file of " + name + "; compile the program with javac");
             }
             return new ClassFile(in.readAllBytes());
         }

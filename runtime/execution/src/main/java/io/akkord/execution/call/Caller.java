@@ -18,6 +18,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.Growth;
+import io.akkord.core.message.DurationText;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.code.GraphCode;
@@ -76,8 +77,7 @@ final class Caller {
             return answer(call("", wanted), limit);
         } catch (TaskCancelledException late) {
             throw new WaitTimeoutException(
-                    "the tasks had no result within " + limit
-                            + " and are cancelled, for later tries too; give them more time, or submit them, so that they go on without their caller");
+                    "the tasks had no result within " + DurationText.of(limit) + " and are cancelled, also for later attempts; increase the timeout, or submit them so that they continue without their caller");
         }
     }
 
@@ -144,8 +144,7 @@ final class Caller {
     void requireRunning() {
         if (!owner.equals(Thread.currentThread()) || ended) {
             throw new IllegalStateException(
-                    "Session.current() is for the thread of its task, while that runs; to have several"
-                            + " tasks computed at once, give them to compute as a list");
+                    "Session.current() can be used only on the thread of its task while that task is running; to run several tasks concurrently, pass them to compute as a list");
         }
         if (owner.isInterrupted()) {
             throw new AkkordException("interrupted while waiting for a result", new InterruptedException());

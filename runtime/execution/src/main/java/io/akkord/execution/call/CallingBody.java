@@ -198,7 +198,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
             own.handBack(null, wait);
         }
         if (!own.park()) {
-            throw unwind(new CancellationException("the task is not wanted any more"));
+            throw unwind(new CancellationException("the task is no longer needed"));
         }
     }
 
@@ -221,8 +221,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private static AkkordException tooMany() {
         return new AkkordException(
-                "the worker has no thread left for a task that waits, and this one cannot begin again later, as it"
-                        + " is not pure; return the tasks by flatMap instead of waiting for them, or raise akkord.worker.waiting-limit");
+                "the worker has no thread left for a task that waits, and this task cannot be replayed later, because it is not pure; return the tasks from flatMap instead of waiting for them, or raise akkord.worker.waiting-limit");
     }
 
     private Unwinding unwind(Exception end) {
@@ -266,7 +265,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         if (own != null) {
             parked.ended(own);
             own.handBack(value, failure);
-            throw new CancellationException("the thread is no slot any more");
+            throw new CancellationException("the thread no longer belongs to a slot");
         }
         if (failure != null) {
             throw failure;

@@ -6,7 +6,7 @@ public final class Unwinding extends Error {
 
     public Unwinding() {
         super(
-                "the task does not go on from here: it begins again later, or is not wanted any more",
+                "the task stops here because it will be replayed later or is no longer needed",
                 null,
                 false,
                 false);

@@ -50,7 +50,7 @@ final class ClassFolder extends SimpleFileVisitor<Path> {
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
         if (++seen > MOST_FILES) {
             throw new IOException(root + " is on the class path and has more than " + MOST_FILES
-                    + " files; give the classes a folder of their own");
+                    + " files; move the classes to a separate directory");
         }
         String name = root.relativize(file).toString().replace(File.separatorChar, '/');
         // A folder's manifest means nothing; in a jar it would.

@@ -74,7 +74,7 @@ public final class ClassPath {
         }
         if (loader != ClassLoader.getSystemClassLoader()) {
             throw new IOException("its class loader " + loader.getClass().getName()
-                    + " does not say where its classes are; start it from a class path");
+                    + " does not expose the location of its classes; start it from a class path");
         }
         List<URL> entries = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
@@ -90,7 +90,7 @@ public final class ClassPath {
     static Path pathOf(URL url) throws IOException {
         if (!url.getProtocol().equals("file")) {
             throw new IOException(
-                    url + " is no plain jar or folder; unpack the program and start it from a class path");
+                    url + " is not a plain jar or directory; unpack the program and start it from a class path");
         }
         try {
             return Path.of(url.toURI());

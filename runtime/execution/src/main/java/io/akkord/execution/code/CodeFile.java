@@ -35,7 +35,7 @@ public record CodeFile(String hash, long size, String origin, Content content) {
             in.skipNBytes(from);
             in.readFully(bytes);
         } catch (EOFException | NoSuchFileException e) {
-            throw new IOException(origin + " has changed since the program began; start the program again", e);
+            throw new IOException(origin + " has changed since the program started; start the program again", e);
         }
         return new CodeStore.Part(hash, upload, index, from + bytes.length == size, bytes);
     }

@@ -91,8 +91,8 @@ public final class CodeStore implements SharedCode {
             file.write(part.bytes());
         }
         if (part.last() && !finish(growing, part.hash())) {
-            throw new IOException("what arrived does not have the hash " + part.hash()
-                    + "; if the file has changed since the program began, start the program again");
+            throw new IOException("the received code does not have the hash " + part.hash()
+                    + "; if the file has changed since the program started, start the program again");
         }
         return part.last() ? WHOLE : part.index() + 1;
     }
@@ -175,7 +175,7 @@ public final class CodeStore implements SharedCode {
 
     private Path file(String hash) throws IOException {
         if (!isHash(hash)) {
-            throw new IOException("\"" + hash + "\" is no SHA-256 of 64 hexadecimal digits");
+            throw new IOException("\"" + hash + "\" is not a SHA-256 hash of 64 hexadecimal digits");
         }
         return directory.resolve(hash);
     }

@@ -33,7 +33,7 @@ final class PackedJar {
         size += bytes;
         if (size > MOST_BYTES) {
             throw new IOException(origin + " has more than " + (MOST_BYTES >> 20)
-                    + " MiB; take data out of it, or make a plain jar of it");
+                    + " MiB; remove data files from it, or package it as a plain jar");
         }
         files.put(name, content);
         // Libraries that scan a package ask for its folder.

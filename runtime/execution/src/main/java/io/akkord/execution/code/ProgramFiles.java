@@ -46,7 +46,7 @@ public final class ProgramFiles {
         files.addLoader(origin.loader(), origin.fromSource());
         if (files.jars.size() > MOST_JARS) {
             throw new IOException(
-                    "it has " + files.jars.size() + " jars, and at most " + MOST_JARS + " travel; merge some");
+                    "it has " + files.jars.size() + " jars, and at most " + MOST_JARS + " can be sent; merge some of them");
         }
         files.jars.add(list(files.jars.stream()));
         return List.copyOf(files.jars);
@@ -117,7 +117,7 @@ public final class ProgramFiles {
                 add(ClassPath.pathOf(path.toUri().resolve(name).toURL()));
             } catch (IllegalArgumentException e) {
                 throw new IOException(
-                        "the Class-Path of " + path + " has \"" + name + "\", which is no URL; correct it", e);
+                        "the Class-Path of " + path + " has \"" + name + "\", which is not a URL; correct it", e);
             }
         }
     }

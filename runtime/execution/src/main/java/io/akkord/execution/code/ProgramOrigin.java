@@ -65,7 +65,7 @@ public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
             } else if (!sees(lowest, type) && operations.contains(type)) {
                 throw new IOException(type.getNestHost().getName() + " and "
                         + lowest.getNestHost().getName()
-                        + " are of class loaders that do not see each other; give each a graph of its own");
+                        + " come from class loaders that cannot see each other; give each a graph of its own");
             }
         }
         return new ProgramOrigin(

@@ -58,7 +58,7 @@ public final class ShellCode {
         reach().beyond(sent).ifPresent(what -> {
             throw new OperationRefusedException(
                     "this open graph lacks " + what
-                            + ": it keeps what its first tasks needed of the shell. Open another graph, and pass what changes as an argument");
+                            + ": it keeps the shell definitions that its first tasks needed. Open another graph, and pass changing values as arguments");
         });
     }
 
@@ -70,7 +70,7 @@ public final class ShellCode {
             }
             reach.addTypesOf(declarations);
         } catch (IOException e) {
-            throw new OperationRefusedException("what was written in this shell cannot travel: " + e.getMessage());
+            throw new OperationRefusedException("the code written in this shell cannot be sent to workers: " + e.getMessage());
         }
         return reach;
     }

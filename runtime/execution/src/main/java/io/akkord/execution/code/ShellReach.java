@@ -134,10 +134,10 @@ final class ShellReach {
     Optional<String> beyond(ShellReach earlier) {
         Stream<String> changed = variables.keySet().stream()
                 .filter(each -> !Arrays.equals(variables.get(each), earlier.variables.get(each)))
-                .map(each -> "the present value of " + each.name());
+                .map(each -> "the current value of " + each.name());
         Stream<String> written = classes.entrySet().stream()
                 .filter(each -> !earlier.has(each.getKey(), each.getValue()))
-                .map(each -> "the present code of " + each.getKey());
+                .map(each -> "the current code of " + each.getKey());
         return Stream.concat(changed, written).findFirst();
     }
 

@@ -64,7 +64,7 @@ public final class WorkerCode {
         }
         if (stores == null) {
             return installed.because(
-                    "The program has sent its code, which this worker takes with akkord.allow-code = on");
+                    "The program has sent its code, which this worker accepts only with akkord.allow-code = on");
         }
         return new SentCode(program, loader(program.hash(), stores));
     }

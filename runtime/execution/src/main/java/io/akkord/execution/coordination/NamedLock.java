@@ -7,6 +7,7 @@ import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.ArbiterClient.Ticket;
 import io.akkord.core.coordination.Ask;
+import io.akkord.core.message.DurationText;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
@@ -28,7 +29,7 @@ record NamedLock(CoordinationClient client, String name) implements FencedLock {
         Answer grant = Objects.requireNonNull(ticket.answer());
         if (!grant.done()) {
             throw new WaitTimeoutException(
-                    "lock \"" + name + "\" was not free within " + wait + ", and nothing was done; wait longer");
+                    "lock \"" + name + "\" was not free within " + DurationText.of(wait) + ", and nothing was done; increase the timeout");
         }
 
         Fence fence = new Fence(name, grant.number());

@@ -6,6 +6,7 @@ import io.akkord.api.SharedVariable;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
+import io.akkord.core.message.DurationText;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record NamedVariable<T>(NamedValues<T> values, @Nullable Fence fence) implements
     public T await(Duration wait) {
         return values.decode(answer(values.ask(Ask.Kind.AWAIT), wait))
                 .orElseThrow(() -> new WaitTimeoutException(
-                        values.name() + " had no value within " + wait + "; set it, or wait longer"));
+                        values.name() + " had no value within " + DurationText.of(wait) + "; set it, or wait longer"));
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class ExecutingFile implements AutoCloseable {
         } catch (IOException e) {
             OWN.remove(file);
             log.warn(
-                    "{} cannot be made ({}): should this process die, nobody knows what it was executing; set"
+                    "{} cannot be created ({}): if this process crashes, the tasks that it was running cannot be identified; set"
                             + " akkord.storage.executing to a directory that this user can write",
                     file,
                     e.toString());

@@ -13,14 +13,14 @@ public final class NotAdmittedException extends IOException {
     /** For the end that connects. */
     static NotAdmittedException byListener(ClusterSecret own) {
         return new NotAdmittedException(
-                "its secret is not that in " + own + ". It belongs to another account, or is another cluster;"
-                        + " with a copy of its owner's file you get in: --secret-file FILE, or AKKORD_SECRET_FILE=FILE");
+                "its secret differs from the secret in " + own + ". It belongs to another account, or is another cluster;"
+                        + " to connect, use a copy of its owner's secret file: --secret-file FILE, or AKKORD_SECRET_FILE=FILE");
     }
 
     /** For the end that listens. */
     static NotAdmittedException ofStranger(ClusterSecret own) {
         return new NotAdmittedException(
-                "it does not know the secret of this cluster. Another account gets in with a copy of " + own
+                "it does not know the secret of this cluster. Another account can connect with a copy of " + own
                         + ": --secret-file FILE, or AKKORD_SECRET_FILE=FILE");
     }
 }

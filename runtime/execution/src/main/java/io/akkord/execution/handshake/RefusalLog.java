@@ -18,7 +18,7 @@ public final class RefusalLog {
         long now = System.nanoTime();
         long due = next.get();
         if (now - due >= 0 && next.compareAndSet(due, now + PAUSE_NANOS)) {
-            log.warn("{} is not let in: {}", peer, why.getMessage());
+            log.warn("{} was denied access: {}", peer, why.getMessage());
         }
     }
 }

@@ -35,7 +35,7 @@ public final class SecretExchange {
 
     private SecretExchange(ClusterSecret secret, boolean connects, InetSocketAddress listener) {
         if (listener.isUnresolved()) {
-            throw new IllegalArgumentException("nobody knows the address of " + listener.getHostString());
+            throw new IllegalArgumentException("cannot resolve the address of " + listener.getHostString());
         }
         this.secret = secret;
         this.connects = connects;
@@ -77,8 +77,7 @@ public final class SecretExchange {
     public Optional<IOException> brokenOff() {
         if (connects) {
             return Optional.of(
-                    new EOFException("it hangs up instead of showing that it belongs to the same cluster. It may want"
-                            + " certificates (--certs DIR), be about to end, or be no node of this release"));
+                    new EOFException("it closed the connection without proving that it belongs to the same cluster. It may require certificates (--certs DIR), be shutting down, or not be a node of this release"));
         }
         // Who finds that this end knows another secret hangs up.
         return said == 0 || isDone() ? Optional.empty() : Optional.of(NotAdmittedException.ofStranger(secret));

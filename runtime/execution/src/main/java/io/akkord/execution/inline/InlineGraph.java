@@ -102,7 +102,7 @@ final class InlineGraph {
                 return SegmentComparison.refusal(tasks.growth.asSent(segments), segments.get(place), segment);
             }
             if (runner.isStopped()) {
-                return Optional.of("the graph has ended and takes no further tasks; open another one");
+                return Optional.of("the graph has ended and accepts no further tasks; open a new graph");
             }
             int first = runner.add(segment, failFast);
             segments.add(segment);
@@ -135,7 +135,7 @@ final class InlineGraph {
     void retry(String name) {
         if (!open || runner.isStopped()) {
             throw new GraphRejectedException("the graph " + (open ? "has ended" : "is sealed")
-                    + " and runs nothing again; submit the task to another one");
+                    + " and cannot run tasks again; submit the task to a new graph");
         }
         turns.run(() -> runner.retry(List.of(tasks.vertex(name))));
     }
@@ -252,7 +252,7 @@ final class InlineGraph {
     <T> T await(CompletionStage<T> result) {
         if (!await(result, InlineClock.FOR_EVER)) {
             throw new WaitTimeoutException(
-                    "graph " + id + " would wait for ever: " + waitsFor.orElse("it is not sealed")
+                    "graph " + id + " would wait forever: " + waitsFor.orElse("it is not sealed")
                             + "; submit it, give it what it waits for, and ask for its result then");
         }
         return Results.await(result);

@@ -75,7 +75,7 @@ final class InlineHandle<T> implements GraphHandle<T>, OutputNames {
     @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
         return CompletableFuture.failedStage(
-                new GraphRejectedException("graph " + id() + " ran in this JVM at once: its code cannot have changed"));
+                new GraphRejectedException("graph " + id() + " ran inline in this JVM: its code cannot have changed"));
     }
 
     @Override

@@ -151,7 +151,7 @@ final class InlineRunner {
         tasks.fail(
                 task,
                 new TaskCancelledException(
-                        "task " + graph.key(task) + " was cancelled; retry the future to have it run"),
+                        "task " + graph.key(task) + " was cancelled; retry the future to run it"),
                 true);
         choices.cancelled(task);
         ended(task);
@@ -341,7 +341,7 @@ final class InlineRunner {
                 .run(() -> limits.run(task, () -> call(task, body, inputs)));
         if (body.grows()) {
             growth.refusal(task, world.codec.encode(result)).ifPresent(refusal -> {
-                throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);
+                throw new GraphRejectedException("the returned tasks were rejected: " + refusal);
             });
         }
         ResultSnapshot kept =

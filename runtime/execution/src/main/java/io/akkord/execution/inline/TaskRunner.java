@@ -31,7 +31,7 @@ final class TaskRunner {
         for (int tries = 1; tries <= policy.maxTries(); tries++) {
             try {
                 if (givenUp.getAsBoolean()) {
-                    throw new TimeoutException("the time of the call is over");
+                    throw new TimeoutException("the call timed out");
                 }
                 if (tries > 1) {
                     clock.sleep(policy.backoffAfter(tries - 1));

@@ -5,6 +5,6 @@ public final class HeldBackException extends Exception {
     private static final long serialVersionUID = 1L;
 
     public HeldBackException() {
-        super("the application is not up", null, false, false);
+        super("the application is not ready", null, false, false);
     }
 }

@@ -60,7 +60,7 @@ public final class KotlinClasses {
         List<String> kinds = Stream.of(type.getInterfaces()).map(Class::getName).toList();
         if (kinds.stream().anyMatch(kind -> kind.startsWith("kotlin.jvm.functions."))) {
             return Optional.of(
-                    "it has one of Kotlin's function types, which keep no name of their code; write the lambda where it is passed, or declare it as an Operation1 or its like. Make a lazy property a getter");
+                    "it has one of Kotlin's function types, which do not record the name of their code; write the lambda where it is passed, or declare it as an Operation1 or a similar interface. Make a lazy property a getter");
         }
         return kinds.contains("kotlin.sequences.Sequence")
                 ? Optional.of("it is a sequence; pass its toList()")

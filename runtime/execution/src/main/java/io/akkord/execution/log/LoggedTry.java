@@ -27,7 +27,7 @@ public final class LoggedTry {
                 return body.run();
             } catch (Throwable thrown) {
                 if (!(thrown instanceof Unwinding || thrown instanceof RescheduleException) && !task.isGone()) {
-                    log.warn("the task threw", Redaction.exception(thrown, Redaction::text));
+                    log.warn("the task threw an exception", Redaction.exception(thrown, Redaction::text));
                 }
                 throw thrown;
             }

@@ -36,7 +36,7 @@ final class Captured {
             } else {
                 throw new OperationRefusedException(shown + " uses the bean or instance \"" + instance
                         + "\", which needs cluster version " + ClusterVersion.CHECKED_REPLAY
-                        + "; run \"akkord upgrade\" when all nodes are of this release");
+                        + "; run \"akkord upgrade\" when all nodes run this release");
             }
         }
         return out.toBytes();
@@ -92,7 +92,7 @@ final class Captured {
                             "copy",
                             MethodType.methodType(Object.class, ValueCodec.class, Class.class, Object.class));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("a method of ours is missing", e);
+            throw new LinkageError("a method of Akkord is missing", e);
         }
     }
 }

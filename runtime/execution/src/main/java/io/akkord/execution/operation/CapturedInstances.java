@@ -41,7 +41,7 @@ final class CapturedInstances {
             return chosen;
         }
         if (declared.isInstance(instances.target(exposed))) {
-            throw new OperationRefusedException("the proxy of the bean \"" + name + "\" is no " + declared.getName()
+            throw new OperationRefusedException("the proxy of the bean \"" + name + "\" is not a " + declared.getName()
                     + ", so the call would bypass it; refer to the method through an interface of the bean");
         }
         throw new InstanceUnavailableException(

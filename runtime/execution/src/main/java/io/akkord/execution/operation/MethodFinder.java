@@ -84,7 +84,7 @@ final class MethodFinder {
                     "operation " + spec.displayName() + ": class " + spec.className() + " on this node has no method "
                             + spec.methodName() + spec.signature()
                             + (spec.lambda()
-                                    ? ". The names of lambdas change when their class is compiled anew: use the same"
+                                    ? ". The names of lambdas change when their class is recompiled: use the same"
                                             + " jar on all nodes, or a reference to a named method"
                                     : "; use the same jar on all nodes"),
                     e);

@@ -179,7 +179,7 @@ public final class OperationEncoder implements ValueEncoder {
         if (!type.isRecord() && !type.isEnum() && !KotlinClasses.isValue(type)) {
             throw new OperationRefusedException(shown + " is "
                     + (type.isAnonymousClass() ? "an anonymous class" : "an object of an ordinary class")
-                    + " and cannot travel; make it " + KotlinClasses.valueKindFor(type) + " that implements "
+                    + " and cannot be serialized; make it " + KotlinClasses.valueKindFor(type) + " that implements "
                     + interfaceOf(operation, shown)
                     + ", or pass a reference to a static method");
         }

@@ -42,7 +42,7 @@ enum OperationShape {
                 .toList();
         if (all.size() != 1) {
             throw new OperationRefusedException(shown + " implements several of the interfaces " + all
-                    + ", so that it is open which one is meant; implement one");
+                    + ", which is ambiguous; implement only one");
         }
         return all.get(0);
     }

@@ -31,12 +31,12 @@ final class ReceiverCheck {
         throw new OperationRefusedException(
                 named
                         ? shown + " is bound to an object of the ordinary class " + type
-                                + " and cannot travel; make " + type
+                                + " and cannot be serialized; make " + type
                                 + " " + KotlinClasses.valueKindFor(receiver.getClass())
                                 + ", or a singleton bean, or register the object with withInstance. To work on a copy,"
                                 + " pass the object as an argument"
                         : shown + " uses `this`, an object of the ordinary class " + type
-                                + ", and cannot travel; copy the fields that it uses into local variables first, or make"
+                                + ", and cannot be serialized; copy the fields that it uses into local variables first, or make"
                                 + " it a static method");
     }
 

@@ -45,7 +45,7 @@ public final class ResolvedOperation {
                             "fit",
                             MethodType.methodType(Object.class, Class.class, Object.class));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("a method of ours is missing", e);
+            throw new LinkageError("a method of Akkord is missing", e);
         }
     }
 

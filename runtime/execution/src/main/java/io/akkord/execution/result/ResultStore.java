@@ -260,7 +260,7 @@ public final class ResultStore implements AutoCloseable {
         if (remove(graph, task, held)) {
             try (LogFields fields = LogFields.of(graph, task)) {
                 log.warn(
-                        "the spilled result of task {} of graph {} is gone or damaged; it is missing from now on",
+                        "the spilled result of task {} of graph {} is gone or damaged; it is treated as missing",
                         task,
                         graph);
             }

@@ -43,7 +43,7 @@ record StreamedResult(HeldResult held, ValueCodec codec) {
                 EncodedValue present = sending.add(files)
                         ? encoded
                         : spilled(part)
-                                .orElseThrow(() -> new IOException("the result has gone just now"))
+                                .orElseThrow(() -> new IOException("the result was just removed"))
                                 .toSend();
                 return present.content().writeTo(stream);
             }

@@ -69,7 +69,7 @@ final class Aliases {
         if (other != null) {
             throw new OperationRefusedException(
                     "the same " + value.getClass().getSimpleName() + " is in " + other + " and in " + place
-                            + ", and would be two when it is read again; keep it in one place, and its key or index in the other");
+                            + ", and would become two objects when decoded; keep it in one place, and its key or index in the other");
         }
         for (Field field : shape.fields()) {
             visit(field.get(value), field.getName());

@@ -30,7 +30,7 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
                 .orElseThrow(
                         () -> new AkkordException(
                                 "the task waited " + WaitRules.describe(awaited, Optional.empty())
-                                        + ", and cannot run outside of its graph; mark it checkpointed(), and run what reads it"));
+                                        + ", and cannot run outside of its graph; mark it checkpointed(), and run the task that reads it"));
         if (awaited instanceof Awaited.Result result) {
             return value(arrival.given(), result.type(), WaitRules.named(result));
         }
@@ -62,7 +62,7 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
                 .orElseThrow(
                         () -> new AkkordException(
                                 what
-                                        + " is missing in the checkpoint store, or damaged; check that all nodes share the store, and make the value anew"));
+                                        + " is missing in the checkpoint store, or damaged; check that all nodes share the store, and create the value again"));
     }
 
     @Override

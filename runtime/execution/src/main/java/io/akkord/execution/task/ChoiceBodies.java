@@ -17,7 +17,7 @@ final class ChoiceBodies {
         public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) {
             if (literals.length > 0) {
                 throw new WaitTimeoutException(
-                        "the time limit of within(...) was over at " + inputs[0] + ", and its tasks are cancelled");
+                        "the time limit of within(...) expired at " + inputs[0] + ", and its tasks are cancelled");
             }
             return inputs[0];
         }

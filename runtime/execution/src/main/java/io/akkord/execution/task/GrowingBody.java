@@ -114,8 +114,7 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
             throw new GraphRejectedException(
                     "the tasks that were returned take " + growth.length + " bytes, and at most "
                             + Growth.MOST_BYTES
-                            + " can be added at once; return fewer, of which some return the others, and pass"
-                            + " large values on as inputs or results instead of making them here");
+                            + " can be added at once; return fewer tasks and let those return the rest, and pass large values as inputs or results instead of literals");
         }
         return growth;
     }

@@ -76,7 +76,7 @@ public final class SlotExecutor implements AutoCloseable {
         leakedSlots++;
         stuckSlots++;
         log.warn(
-                "slot {} does not come back and is replaced; {} so far, {} still stuck",
+                "slot {} is stuck and is being replaced; {} replaced so far, {} still stuck",
                 slot.getName(),
                 leakedSlots,
                 stuckSlots);

@@ -71,7 +71,7 @@ final class PeerConnections implements AutoCloseable {
     <T> T use(InetSocketAddress peer, long askedNanos, Exchange<T> exchange) throws IOException {
         Long failedAt = notReached.get(peer);
         if (closed || (failedAt != null && failedAt - askedNanos > 0)) {
-            throw new NotReached("not reached just now", null);
+            throw new NotReached("a recent connection attempt failed", null);
         }
         PeerConnection kept = takeIdle(peer);
         if (kept != null) {

@@ -63,7 +63,7 @@ public record PortRange(int first, int last, Set<Integer> reserved) {
         }
         int count = last - first + 1;
         int start = ThreadLocalRandom.current().nextInt(count);
-        String why = "other settings name them";
+        String why = "other settings reserve them";
         for (int i = 0; i < count; i++) {
             int candidate = first + (start + i) % count;
             try {
@@ -81,6 +81,6 @@ public record PortRange(int first, int last, Set<Integer> reserved) {
     public String remedy(String setting, int port) {
         return port == 0 && first != 0
                 ? "widen " + SETTING + ": each node and client on this machine takes two ports"
-                : "end the process that has the port, or choose another with " + setting + ", 0 for any";
+                : "stop the process that is using the port, or choose another with " + setting + ", 0 for any";
     }
 }

@@ -120,7 +120,7 @@ final class RelayedFetch<T> {
             return intake.take(body, length);
         });
         if (status == Wire.FOUND && !answer.digest().equals(expected)) {
-            throw new ProtocolException("the copy has another checksum than the holder's result");
+            throw new ProtocolException("the copy has a different checksum than the holder's result");
         }
         return answer;
     }

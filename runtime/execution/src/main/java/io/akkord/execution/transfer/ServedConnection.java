@@ -202,7 +202,7 @@ final class ServedConnection {
                     .orElseGet(() -> new Wire.Response(Wire.MISSING, EncodedValue.of(new byte[0])));
         } catch (RuntimeException | OutOfMemoryError e) {
             try (LogFields fields = LogFields.of(request.graph(), request.task())) {
-                log.warn("the result of task {} of graph {} could not be given", request.task(), request.graph(), e);
+                log.warn("the result of task {} of graph {} could not be served", request.task(), request.graph(), e);
             }
             return Wire.failure(e.toString());
         }

@@ -137,7 +137,7 @@ final class Wire {
         ValueCodec.Digest written = body.content().writeTo(out);
         if (written.size() != body.size()) {
             throw new ProtocolException("a result that was said to have " + body.size() + " bytes had " + written.size()
-                    + ": somebody has changed it; operations must not change what they returned");
+                    + ": it was modified; operations must not modify a value after returning it");
         }
         out.writeInt(written.crc32c());
         return written;

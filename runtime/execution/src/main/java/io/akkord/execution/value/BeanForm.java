@@ -94,7 +94,7 @@ final class BeanForm {
         }
         Class<?> type = in.find(stored);
         if (!isOfFields(type)) {
-            throw in.damaged(type.getName() + " is not a class of fields here");
+            throw in.damaged(type.getName() + " cannot be decoded from fields on this node");
         }
         try {
             return read(in, fields, type);

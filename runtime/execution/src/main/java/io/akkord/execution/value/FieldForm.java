@@ -148,7 +148,7 @@ final class FieldForm {
         }
         Class<?> type = in.find(stored);
         if (!BeanForm.isOfFields(type)) {
-            throw in.damaged(type.getName() + " is not a class of fields here");
+            throw in.damaged(type.getName() + " cannot be decoded from fields on this node");
         }
         FieldForm form = of(type);
         Migration migration = in.migration(stored, form.members, shape);

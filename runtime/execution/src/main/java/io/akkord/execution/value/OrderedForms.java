@@ -72,7 +72,7 @@ final class OrderedForms {
     private static @Nullable Comparator<Object> order(ValueReader in) {
         Object order = in.value();
         if (order != null && !(order instanceof Comparator<?>)) {
-            throw in.damaged("a " + order.getClass().getName() + " is no comparator");
+            throw in.damaged("a " + order.getClass().getName() + " is not a comparator");
         }
         return (Comparator<Object>) order;
     }

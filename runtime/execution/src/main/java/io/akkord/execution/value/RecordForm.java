@@ -184,7 +184,7 @@ final class RecordForm {
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
-            throw new UndecodableException("record " + type.getName() + " refuses its components: " + e, e);
+            throw new UndecodableException("record " + type.getName() + " rejected its components: " + e, e);
         }
     }
 

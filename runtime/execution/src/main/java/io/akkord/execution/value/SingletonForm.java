@@ -36,7 +36,7 @@ final class SingletonForm {
     private static Object instance(Class<?> type) {
         Field field = KotlinClasses.instance(type)
                 .orElseThrow(() -> new UndecodableException("class " + type.getName()
-                        + " is no object of Kotlin on this node; use the same jar on all nodes"));
+                        + " is not a Kotlin object on this node; use the same jar on all nodes"));
         try {
             return field.get(null);
         } catch (IllegalAccessException e) {

@@ -79,7 +79,7 @@ final class TextForms {
     /** Its name if it has one already: to ask for it would look it up. */
     private static void write(ValueWriter out, InetAddress address) {
         if (address.toString().contains("%")) {
-            throw new Unencodable(address + " cannot be encoded, because it holds for one machine only");
+            throw new Unencodable(address + " cannot be encoded, because it is valid on one machine only");
         }
         String shown = address.toString();
         out.text(shown.substring(0, Math.max(0, shown.lastIndexOf('/'))));

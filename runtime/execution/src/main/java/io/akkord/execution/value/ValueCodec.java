@@ -185,7 +185,7 @@ public final class ValueCodec {
         } catch (ValueWriter.TooLarge e) {
             throw new OperationRefusedException(
                     path.get()
-                            + ": the value has more than 2 GiB when encoded, which only the result of a task may have; let a task make it, or split it");
+                            + ": the value has more than 2 GiB when encoded, which only the result of a task may have; create it in a task, or split it");
         }
         return out.toBytes();
     }

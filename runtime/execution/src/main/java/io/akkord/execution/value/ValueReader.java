@@ -217,7 +217,7 @@ final class ValueReader {
     void requireDistinct(int stored, int present) {
         if (present != stored && (hasMigrated || classless != null)) {
             throw new UndecodableException("a set or map had " + stored + " keys, and only " + present
-                    + " differ with the classes of this node; restore the members that told them apart");
+                    + " differ with the classes of this node; restore the members that distinguished them");
         }
     }
 

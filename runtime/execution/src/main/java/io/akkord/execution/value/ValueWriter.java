@@ -342,7 +342,7 @@ final class ValueWriter implements ByteSink {
         byte[] name = function.name(unnamed -> {
             if (naming == null) {
                 throw new Unencodable(
-                        "a function becomes a value only where a graph is submitted; give it as a literal");
+                        "a function can be encoded only when a graph is submitted; pass it as a literal");
             }
             return naming.apply(unnamed);
         });

@@ -54,7 +54,7 @@ class CodeStoreTest {
         assertThatThrownBy(() -> store.take(new CodeStore.Part(file.hash(), 1, 0, true, new byte[3])))
                 .hasMessageContaining("does not have the hash");
         assertThatThrownBy(() -> store.take(new CodeStore.Part("../a.jar", 1, 0, true, new byte[3])))
-                .hasMessageContaining("is no SHA-256");
+                .hasMessageContaining("is not a SHA-256");
         assertThat(directory.resolve("shared")).isEmptyDirectory();
     }
 

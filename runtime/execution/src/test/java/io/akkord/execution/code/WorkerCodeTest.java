@@ -118,7 +118,7 @@ class WorkerCodeTest {
     @Test
     void aLoaderThatDoesNotListItsJarsIsNamed() {
         assertThatThrownBy(() -> ProgramFiles.of(new ProgramOrigin(new ClassLoader(null) {}, Set.of())))
-                .hasMessageContaining("WorkerCodeTest$1 does not say where its classes are");
+                .hasMessageContaining("WorkerCodeTest$1 does not expose the location of its classes");
     }
 
     /** Each version has a bean encoded, and waits in a slot, which makes it start the slot's next thread. */

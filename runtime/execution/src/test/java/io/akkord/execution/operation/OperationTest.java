@@ -197,7 +197,7 @@ class OperationTest {
                 },
                 "an anonymous class",
                 "make it a record that implements Operation1");
-        assertRefused(new Both(), "several of the interfaces", "implement one");
+        assertRefused(new Both(), "several of the interfaces", "implement only one");
     }
 
     @Test

@@ -186,7 +186,7 @@ class ChangedClassesTest {
     void anotherTypeIsNeverMisread() {
         assertWaits("retypes", "\"amount\" of Values$Retypes is declared as int");
         assertWaits("elements", "java.util.List<java.lang.Long>");
-        assertWaits("basket", "\"prices[0].amount\" of Values$Basket has another type");
+        assertWaits("basket", "\"prices[0].amount\" of Values$Basket has a different type");
     }
 
     @Test
@@ -200,7 +200,7 @@ class ChangedClassesTest {
     @Test
     void noKeyIsLostAndNoConstructorIsPassedOver() {
         assertWaits("collapses", "had 2 keys");
-        assertWaits("validates", "refuses its components");
+        assertWaits("validates", "rejected its components");
     }
 
     @Test
@@ -220,7 +220,7 @@ class ChangedClassesTest {
         byte[] stored = first.oldest().encode(first.make("gainsTwo"));
 
         assertThat(second.codec().decode(stored)).hasToString("GainsTwo[id=0, item=tea, coupon=null]");
-        assertThatThrownBy(() -> second.codec().decodeExactly(stored)).hasMessageContaining("has other components");
+        assertThatThrownBy(() -> second.codec().decodeExactly(stored)).hasMessageContaining("has different components");
         assertThatThrownBy(() -> second.codec().decode(first.oldest().encode(first.make("reorders"))))
                 .matches(UndecodableException::dependsOnCode);
     }

@@ -312,7 +312,7 @@ public final class SimSupervisor {
                         Invariant.RESULT_IS_RIGHT,
                         warn.text().contains("has diverged")
                                 || warn.text().contains("not been read")
-                                || (warn.text().contains("the next try")
+                                || (warn.text().contains("the next attempt")
                                         && decision.events().stream()
                                                 .anyMatch(GraphEvent.RetryScheduled.class::isInstance)),
                         () -> "a warning without reason: " + warn.text());

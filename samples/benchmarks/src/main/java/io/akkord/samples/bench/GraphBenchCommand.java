@@ -61,7 +61,7 @@ abstract class GraphBenchCommand implements Callable<Integer> {
     private void say(Subject subject, Outcome outcome) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,.0f tasks a second, %.2f us a task (median of %d); %,.0f a second in fresh processes; %d events in the"
+                "%,.0f tasks per second, %.2f us per task (median of %d); %,.0f per second in new processes; %d events in the"
                         + " journal of a graph",
                 subject.tasks() / outcome.seconds(),
                 outcome.seconds() / subject.tasks() * MICROS_A_SECOND,

@@ -97,7 +97,7 @@ public final class GraphsCommand implements Callable<Integer> {
                 MILLIS_A_SECOND * Medians.of(runs.stream().map(Run::cpuSeconds).toList()) / graphs;
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,.0f graphs a second, %.2f ms of processor time each; heap %,d bytes before, %,d after",
+                "%,.0f graphs per second, %.2f ms of processor time each; heap %,d bytes before, %,d after",
                 graphsPerSecond,
                 cpuMillis,
                 heapBefore,

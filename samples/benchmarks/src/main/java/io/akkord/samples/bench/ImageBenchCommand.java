@@ -84,7 +84,7 @@ public final class ImageBenchCommand implements Callable<Integer> {
         }
         double median = Medians.of(seconds);
         terminal.say(String.format(
-                Locale.ROOT, "%.2f s (median of %d), %.0f images a second", median, seconds.size(), count / median));
+                Locale.ROOT, "%.2f s (median of %d), %.0f images per second", median, seconds.size(), count / median));
         Json outcome = Json.object()
                 .put("benchmark", "images")
                 .put("images", count)

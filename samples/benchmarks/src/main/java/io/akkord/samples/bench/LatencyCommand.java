@@ -61,7 +61,7 @@ public final class LatencyCommand implements Callable<Integer> {
         }
         terminal.say(String.format(
                 Locale.ROOT,
-                "%.0f us there and back (median of %,d), 99 of 100 below %.0f us",
+                "%.0f us round trip (median of %,d), 99th percentile %.0f us",
                 Medians.of(micros),
                 samples,
                 Medians.at(micros, LATE)));

@@ -68,7 +68,7 @@ public final class MemoryCommand implements Callable<Integer> {
         double withoutEdges = perTask - BYTES_AN_EDGE * TaskColumns.edges(tasks) / (double) tasks;
         terminal.say(String.format(
                 Locale.ROOT,
-                "%.1f bytes a task, %.1f without %d bytes an edge; in all %,d bytes before, %,d after",
+                "%.1f bytes per task, %.1f without %d bytes per edge; in total %,d bytes before, %,d after",
                 perTask,
                 withoutEdges,
                 BYTES_AN_EDGE,

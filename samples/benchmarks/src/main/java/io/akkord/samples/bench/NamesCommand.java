@@ -150,7 +150,7 @@ public final class NamesCommand implements Callable<Integer> {
         int checked = Math.min(check, graphs);
         terminal.say(String.format(
                 Locale.ROOT,
-                "%.0f bytes of disk a name; start %.2f s (empty: %.2f s); heap %.1f MB (empty: %.1f MB);"
+                "%.0f bytes of disk per name; start %.2f s (empty: %.2f s); heap %.1f MB (empty: %.1f MB);"
                         + " %d of %d effects ran again",
                 disk,
                 full.startSeconds(),

@@ -105,7 +105,7 @@ public final class StartupCommand implements Callable<Integer> {
     private void say(String way, List<Double> all) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "%-8s %.2f s (median of %d), least %.2f s",
+                "%-8s %.2f s (median of %d), minimum %.2f s",
                 way,
                 Medians.of(all),
                 runs,

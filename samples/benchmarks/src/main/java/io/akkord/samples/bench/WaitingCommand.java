@@ -96,7 +96,7 @@ public final class WaitingCommand implements Callable<Integer> {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow(() -> new AkkordException(
-                        "the system does not tell the processor time of the coordinator; has it ended?"));
+                        "the system does not report the processor time of the coordinator; has it ended?"));
     }
 
     private static Task<Integer> waiting() {
@@ -142,7 +142,7 @@ public final class WaitingCommand implements Callable<Integer> {
         double idle = full.idleCorePercent() - empty.idleCorePercent();
         terminal.say(String.format(
                 Locale.ROOT,
-                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap a graph; idle %+.1f %% of a core;"
+                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap per graph; idle %+.1f %% of a core;"
                         + " a signalled graph ends in %.0f ms, at most %.0f ms",
                 full.startSeconds(),
                 ratio,

@@ -122,8 +122,8 @@ public final class ChaosCommand implements Callable<Integer> {
         if (!verdict.isClean()) {
             String duration = eachKind ? "--each-kind" : "--minutes " + minutes;
             String named = kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds);
-            terminal.error("that is not what was promised. Logs, journals and what happened when are kept in "
-                    + directory.path() + ". The same again: akkord chaos " + duration + " --every-seconds "
+            terminal.error("a guarantee was violated. The logs, the journals and the timeline of faults are kept in "
+                    + directory.path() + ". To repeat this run: akkord chaos " + duration + " --every-seconds "
                     + everySeconds + " --seed " + seed + " --profile " + timing + named);
         }
     }

@@ -54,7 +54,7 @@ public final class DrillCommand implements Callable<Integer> {
                 drill.slots(),
                 drill.timeoutSeconds());
         terminal.say("drill  " + drill.tasks() + " tasks on " + drill.workers() + " workers, " + kills
-                + " kills of everything, seed " + drill.seed() + "   journal: " + directory.path());
+                + " kills of all processes, seed " + drill.seed() + "   journal: " + directory.path());
         Outcome outcome = new Drill(orders, trace -> new DrillGraph(drill.tasks(), trace), directory, terminal).run();
         say(outcome);
         terminal.say("next: " + directory.journalCommand());
@@ -85,7 +85,7 @@ public final class DrillCommand implements Callable<Integer> {
     private void say(Outcome outcome) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,d tasks ran %,d times in %.1f s; of %d kills %d hit the graph at work",
+                "%,d tasks ran %,d times in %.1f s; of %d kills %d hit the running graph",
                 drill.tasks(),
                 outcome.executions(),
                 outcome.seconds(),
@@ -103,7 +103,7 @@ public final class DrillCommand implements Callable<Integer> {
                 longest(outcome, Toll::readySeconds),
                 longest(outcome, Toll::resumeSeconds)));
         if (!isAsPromised(outcome)) {
-            terminal.error("that is not what was promised. The journal, the witness file and the logs are kept");
+            terminal.error("a guarantee was violated. The journal, the witness file and the logs are kept");
         }
     }
 

@@ -103,7 +103,7 @@ public final class FailoverCommand implements Callable<Integer> {
                 outcome.doneMeanwhileRunAgain(),
                 outcome.wrong()));
         if (!isAsPromised(outcome, limit)) {
-            terminal.error("that is not what was promised. The witness file and the logs are kept");
+            terminal.error("a guarantee was violated. The witness file and the logs are kept");
         }
     }
 

@@ -56,7 +56,7 @@ abstract class GrowingCommand implements Callable<Integer> {
         Options.requireAtLeast("--slots", slots, 1);
         RunDirectory directory = run.directory(name);
         terminal.say(name + "  " + untraced.tasks() + " tasks on " + workers + " workers, " + kills
-                + " kills of everything   journal: " + directory.path());
+                + " kills of all processes   journal: " + directory.path());
         Orders orders = new Orders(untraced.tasks(), kills, seed, millis, workers, slots, timeoutSeconds);
         Outcome outcome = new Drill(orders, this::work, directory, terminal).run();
         terminal.say(String.format(

@@ -33,7 +33,8 @@ record DemoReport(Terminal terminal, RunDirectory directory, Path out, Kill kill
         boolean asPromised = workersAsPromised();
         terminal.say("results  " + out + "     journal  " + directory.path());
         String next = kill == Kill.NONE ? "akkord demo --kill worker" : "akkord demo --kill " + other();
-        terminal.say("next: " + next + " | " + directory.journalCommand());
+        terminal.say("next: " + next);
+        terminal.say("next: " + directory.journalCommand());
         String digest = ImagePipeline.digest(outcome.saved());
         terminal.data(json ? toJson(images, damaged.size(), digest) : "digest " + digest);
         return asPromised ? ExitCode.OK : ExitCode.FAILED;

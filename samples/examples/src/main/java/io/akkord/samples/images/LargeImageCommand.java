@@ -67,7 +67,7 @@ public final class LargeImageCommand implements Callable<Integer> {
         }
         terminal.say(String.format(
                 Locale.ROOT,
-                "%.1f s, %.1f million pixels a second; %d of %d parts that were looked at are wrong",
+                "%.1f s, %.1f million pixels per second; %d of %d checked parts are wrong",
                 seconds,
                 (double) side * side / MILLION / seconds,
                 wrong,

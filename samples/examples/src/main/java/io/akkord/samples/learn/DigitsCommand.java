@@ -60,7 +60,7 @@ public final class DigitsCommand implements Callable<Integer> {
         Options.requireAtLeast("--epochs", epochs, 1);
         RunDirectory directory = run.directory("digits");
         terminal.say(
-                "digits  on " + workers + " workers, " + kills + " kills of everything   journal: " + directory.path());
+                "digits  on " + workers + " workers, " + kills + " kills of all processes   journal: " + directory.path());
         long start = System.nanoTime();
         KilledCluster cluster = new KilledCluster(ProcessCluster.start(
                 ProcessCluster.Plan.of(directory.path(), workers).withAllow(Place.ALLOWED)));

@@ -72,7 +72,7 @@ public final class WordsCommand implements Callable<Integer> {
 
     private static List<String> files(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new SettingsException("--in " + folder + " is no folder");
+            throw new SettingsException("--in " + folder + " is not a directory");
         }
         List<String> files = WordCount.files(folder);
         if (files.isEmpty()) {

@@ -60,7 +60,7 @@ class WordCountTest {
 
     @Test
     void aFolderThatIsMissingOrEmptyIsNamed() {
-        assertThatThrownBy(() -> countIn(folder.resolve("missing"))).hasMessageContaining("missing is no folder");
+        assertThatThrownBy(() -> countIn(folder.resolve("missing"))).hasMessageContaining("missing is not a directory");
         assertThatThrownBy(() -> countIn(Files.createDirectory(folder.resolve("empty"))))
                 .hasMessageContaining("has no files");
         assertThatThrownBy(() -> new TestTerminal().run(WordsCommand::new, "--top", "0"))

@@ -100,7 +100,7 @@ class SignInTest {
                     .startsWith("403 the coordinator does not know this token");
             assertThat(send(request("/api/visitor", "bob"))).contains("\"right\":\"submitter\"");
             assertThat(send(request("/metrics", "olga"))).startsWith("403");
-            assertThat(cancelAs("bob")).contains("REFUSED", "that needs the right operator");
+            assertThat(cancelAs("bob")).contains("REFUSED", "that needs the role operator");
             assertThat(cancelAs("olga")).contains("ACCEPTED");
             assertThat(Results.await(node.akkord().attach(new GraphId("order")).status())
                             .message())

@@ -58,7 +58,7 @@ final class Examination {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty())
-                    .failing("neither journal nor marks know the id any more"));
+                    .failing("the id is missing from both the journal and the high-water marks"));
         }
         found.replaceAll((id, each) -> each.damage().isPresent() ? each : compared(each));
         found.keySet().retainAll(LabJournal.IDS);
@@ -75,7 +75,7 @@ final class Examination {
                 history.place(),
                 Optional.empty());
         boolean placeless = history.damage().isPresent() && history.place().isEmpty() && !isInMark();
-        return placeless ? found.failing("damaged without a place") : found;
+        return placeless ? found.failing("damaged at an unknown position") : found;
     }
 
     private boolean isInMark() {

@@ -86,7 +86,7 @@ final class JournalLabCommand implements Callable<Integer> {
         }
         terminal.data(String.format(
                 Locale.ROOT,
-                "%d journals with a fault, two histories each: %d whole, %d prefixes, %d damaged at a known place,"
+                "%d journals with a fault, two histories each: %d intact, %d prefixes, %d damaged at a known position,"
                         + " %d failed; %.0f s",
                 mutants,
                 count(Specimen.Outcome.WHOLE),

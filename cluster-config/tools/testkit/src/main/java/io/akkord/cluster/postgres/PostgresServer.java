@@ -205,7 +205,7 @@ public final class PostgresServer implements AutoCloseable {
                     files);
             Files.delete(secret);
         } catch (IOException e) {
-            throw new UncheckedIOException("PostgreSQL's data cannot be made: " + e.getMessage(), e);
+            throw new UncheckedIOException("PostgreSQL's data cannot be created: " + e.getMessage(), e);
         }
     }
 
@@ -243,7 +243,7 @@ public final class PostgresServer implements AutoCloseable {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE akkord");
         } catch (SQLException e) {
-            throw new AkkordException("the database akkord cannot be made: " + e.getMessage(), e);
+            throw new AkkordException("the database akkord cannot be created: " + e.getMessage(), e);
         }
         new PostgresSchema(access()).create();
     }

@@ -37,7 +37,7 @@ public final class PostgresStandby {
         try {
             account.own(Files.createFile(data.resolve("standby.signal")));
         } catch (IOException e) {
-            throw new UncheckedIOException("the standby cannot be made", e);
+            throw new UncheckedIOException("the standby cannot be created", e);
         }
     }
 
@@ -84,14 +84,14 @@ public final class PostgresStandby {
                 Statement run = connection.createStatement()) {
             run.execute(statement);
         } catch (SQLException e) {
-            throw new AkkordException("the standby does not take \"" + statement + "\": " + e.getMessage(), e);
+            throw new AkkordException("the standby rejected \"" + statement + "\": " + e.getMessage(), e);
         }
     }
 
     private void await(String condition) {
         for (int look = 0; !holds(condition); look++) {
             if (look == LOOKS) {
-                throw new AkkordException("the standby did not come to this: " + condition);
+                throw new AkkordException("the standby did not reach this condition: " + condition);
             }
             new CompletableFuture<Void>()
                     .completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)

@@ -65,7 +65,7 @@ final class ServerProcess {
         ServerProcess process = start(command, files);
         if (!process.hasEnded(READY_SECONDS, TimeUnit.SECONDS) || process.shell.exitValue() != 0) {
             process.shell.destroyForcibly();
-            throw process.failure("PostgreSQL's data cannot be made");
+            throw process.failure("PostgreSQL's data cannot be created");
         }
     }
 

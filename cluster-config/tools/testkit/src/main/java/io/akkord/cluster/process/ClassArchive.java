@@ -52,7 +52,7 @@ final class ClassArchive {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the class archive " + archive + " cannot be made", e);
+            throw new UncheckedIOException("the class archive " + archive + " cannot be created", e);
         }
         return archive;
     }

@@ -104,7 +104,7 @@ final class NodeLauncher {
             FileTrees.delete(temporary);
             return Files.createDirectories(temporary);
         } catch (IOException e) {
-            throw new UncheckedIOException("the directory " + temporary + " cannot be made: " + e.getMessage(), e);
+            throw new UncheckedIOException("the directory " + temporary + " cannot be created: " + e.getMessage(), e);
         }
     }
 }

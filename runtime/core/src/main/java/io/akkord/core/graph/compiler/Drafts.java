@@ -64,14 +64,14 @@ final class Drafts {
     private void requireRoom(DraftArguments more) {
         if ((long) arguments.size() + more.size() > MOST_ARGUMENTS) {
             throw new GraphRejectedException(
-                    "the graph has more than " + MOST_ARGUMENTS + " edges; make several of it");
+                    "the graph has more than " + MOST_ARGUMENTS + " edges; split it into several graphs");
         }
         for (byte[] literal : more.literals()) {
             literalBytes += literal.length + LITERAL_FRAME;
         }
         if (literalBytes > MOST_LITERAL_BYTES) {
             throw new GraphRejectedException("the literals of the graph take more than " + MOST_LITERAL_BYTES
-                    + " bytes; let a task load such values instead of giving them");
+                    + " bytes; let a task load such values instead of passing them as literals");
         }
     }
 

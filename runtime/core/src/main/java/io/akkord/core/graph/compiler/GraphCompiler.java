@@ -90,7 +90,7 @@ public final class GraphCompiler {
      */
     public GraphSegment extend(Map<String, Task<?>> outputs) {
         if (outputs.isEmpty()) {
-            throw new GraphRejectedException("the graph is empty: no output is asked for");
+            throw new GraphRejectedException("the graph is empty: no output was requested");
         }
         Drafts drafts = draft(outputs);
         if (firstOperation > 0) {

@@ -109,7 +109,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
         if (registry.number(arguments.get(0)) < 0) {
             throw new GraphRejectedException(
                     "the call " + call.key().orElse("")
-                            + " belongs to a stateful object of another graph; submit what reads it to that graph, or await the answer and pass the value");
+                            + " belongs to a stateful object of another graph; submit the task that reads it to that graph, or await the answer and pass the value");
         }
     }
 

@@ -61,7 +61,7 @@ public final class Growth {
     static GraphSegment of(byte[] result, int inputs) {
         PackedReader in = new PackedReader(result);
         if (in.oneByte() != BYTES) {
-            throw new IllegalArgumentException("what a growing task has returned are no tasks");
+            throw new IllegalArgumentException("the result of a growing task does not contain tasks");
         }
         return standingAlone(inflated(in.bytes()), inputs);
     }
@@ -76,7 +76,7 @@ public final class Growth {
         if (segment.firstTask() != inputs
                 || segment.firstOperation() + segment.firstOptions() > 0
                 || segment.outputs().length != 1) {
-            throw new IllegalArgumentException("the tasks do not stand by themselves");
+            throw new IllegalArgumentException("the tasks are not self-contained");
         }
         return segment;
     }

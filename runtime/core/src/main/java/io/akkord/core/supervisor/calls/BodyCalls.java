@@ -85,7 +85,7 @@ public final class BodyCalls {
                 && !state.tasks().isFinal(id.task());
         if (isPresent(session, id, called.attempt()) || (mayComplete && !id.hasNumber())) {
             enter(session, called)
-                    .map(why -> CallFailure.refusal("the tasks that were submitted are refused: " + why))
+                    .map(why -> CallFailure.refusal("the submitted tasks were rejected: " + why))
                     .ifPresent(refusal -> reports.unsatisfiable(id.task(), refusal.cause()));
         } else if (mayComplete && state.calls().find(id) == CallTable.NONE) {
             reports.overtaken(id.task(), called.attempt());
@@ -168,7 +168,7 @@ public final class BodyCalls {
         int task = called.call().task();
         if (state.tasks().isRecorded(task)) {
             return Optional.of(
-                    "the task runs again, as its result was lost, and asks for other tasks than before: it is not"
+                    "the task ran again because its result was lost, and called different tasks than before: it is not"
                             + " pure; mark it impure()");
         }
         int before = state.calls().lastBy(task);

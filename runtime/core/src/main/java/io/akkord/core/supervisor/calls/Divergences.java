@@ -120,7 +120,7 @@ public final class Divergences {
     public Optional<String> message() {
         return first().map(Map.Entry::getValue)
                 .map(stop -> stop.text()
-                        + ". Nothing new has run. Start a worker with the former code, cancel the graph"
+                        + ". Nothing new has run. Start a worker with the previous code, cancel the graph"
                         + (state.cleanUps().cancellation().isPresent() ? " with --force" : "")
                         + ", or decide with: akkord resume GRAPH "
                         + (stop.shape() == 0 ? "--abandon-call" : "--same-call, or --abandon-call"));

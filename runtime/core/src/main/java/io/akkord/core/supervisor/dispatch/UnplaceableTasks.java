@@ -113,6 +113,6 @@ final class UnplaceableTasks {
                 "java.lang.IllegalStateException",
                 "no worker may run it: it needs " + Restrictions.describe(options) + "; " + String.join("; ", lacks)
                         + (more > 0 ? "; and " + more + " more" : "")
-                        + "; start a worker that has all of it, or take the restriction off");
+                        + "; start a worker that meets all requirements, or remove the restriction");
     }
 }

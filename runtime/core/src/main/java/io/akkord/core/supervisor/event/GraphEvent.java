@@ -45,8 +45,7 @@ public sealed interface GraphEvent {
                     ? "the last events"
                     : first == last ? "event " + first : "events " + first + " to " + last;
             return "the journal has lost " + what
-                    + " of this graph, as in a failover of its database to a standby that was"
-                    + " behind: what was recorded there is done again";
+                    + " of this graph, possibly in a database failover to a lagging standby: the work recorded in the lost events is repeated";
         }
     }
 

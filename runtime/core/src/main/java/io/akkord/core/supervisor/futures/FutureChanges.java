@@ -132,7 +132,7 @@ public final class FutureChanges {
     public Optional<String> retry(String name) {
         if (state.isSealed() || state.isEnded()) {
             return Optional.of("the graph " + (state.isSealed() ? "is sealed" : "has ended")
-                    + " and runs nothing again; submit the task to another one");
+                    + " and cannot run tasks again; submit the task to a new graph");
         }
         Set<Integer> obstacles = upstream(vertex(name));
         if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {

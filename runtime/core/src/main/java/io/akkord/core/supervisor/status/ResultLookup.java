@@ -69,7 +69,7 @@ public final class ResultLookup {
             return state.halt(vertex) == 0
                     ? Optional.empty()
                     : Optional.of(new TaskResult.Cancelled(shown(state, vertex)
-                            + " was skipped, as no future needs it any more; submit it to have it run"));
+                            + " was skipped, as no future needs it any more; submit it to run it"));
         }
         int origin = found.getAsInt();
         return Optional.of(
@@ -77,11 +77,11 @@ public final class ResultLookup {
                         ? failed(state, origin)
                         : new TaskResult.Cancelled(shown(state, origin) + " was cancelled"
                                 + (origin == vertex ? "" : ", and " + shown(state, vertex) + " needs it")
-                                + "; retry the future to have it run"));
+                                + "; retry the future to run it"));
     }
 
     private static String shown(GraphView state, int vertex) {
-        return vertex < 0 ? "a task behind a flatMap" : "task " + state.graph().key(vertex);
+        return vertex < 0 ? "a task downstream of a flatMap" : "task " + state.graph().key(vertex);
     }
 
     /** The first failure of the graph. */

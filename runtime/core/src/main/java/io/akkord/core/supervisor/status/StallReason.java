@@ -31,14 +31,13 @@ public final class StallReason {
      */
     public Optional<String> reason(List<String> missing) {
         if (!state.isSubmitted()) {
-            return Optional.of("not all parts of it have arrived; its client sends the rest, or submits it again");
+            return Optional.of("the submission is incomplete; the client must send the remaining parts or submit the graph again");
         }
         if (state.unfinished() == 0 && state.counts().reruns() == 0) {
             return Optional.empty();
         }
         if (!missing.isEmpty()) {
-            return Optional.of("waits for " + named(missing) + ", which had a part of it when the coordinator stopped; "
-                    + "given up " + settings.adoptionGraceNanos() / 1_000_000_000L
+            return Optional.of("waits for " + named(missing) + ", which had tasks of this graph when the coordinator stopped; the wait ends " + settings.adoptionGraceNanos() / 1_000_000_000L
                     + " s after the coordinator's start");
         }
         if (sessions.all().isEmpty()) {
@@ -48,8 +47,7 @@ public final class StallReason {
     }
 
     private String unanswered() {
-        return "waits for " + named(ids(sessions.all())) + " to say what "
-                + (sessions.all().size() == 1 ? "it has" : "they have");
+        return "waits for " + named(ids(sessions.all())) + " to report " + (sessions.all().size() == 1 ? "its" : "their") + " tasks and results";
     }
 
     /** Why all workers go slowly; said only if nothing stands in the way that will not pass by itself. */

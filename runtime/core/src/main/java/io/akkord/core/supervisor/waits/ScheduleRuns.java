@@ -32,7 +32,7 @@ public final class ScheduleRuns {
         if (recorder.version() < ClusterVersion.CHECKED_REPLAY
                 && !isOfFirstSyntax(set.times().cron())) {
             return Optional.of("the schedule \"" + set.times().cron() + "\" needs cluster version "
-                    + ClusterVersion.CHECKED_REPLAY + "; run \"akkord upgrade\" when all nodes are of this release");
+                    + ClusterVersion.CHECKED_REPLAY + "; run \"akkord upgrade\" when all nodes run this release");
         }
         if (!state.schedule().has(set.times(), set.run())) {
             recorder.record(set);

@@ -151,7 +151,7 @@ public final class WaitGate implements Gate {
             return Optional.empty();
         }
         if (!state.isSubmitted()) {
-            return Optional.of("the graph has not arrived whole; signal it when its submission has returned");
+            return Optional.of("the graph has not been fully submitted; signal it when its submission has returned");
         }
         if (!state.isEnded()) {
             advance(signal.wallMillis());

@@ -159,9 +159,8 @@ public final class BrokenLinks {
                 WorkerSession second = sessions.get(other);
                 if (second != null) {
                     return Optional.of("workers " + session.info.node() + " and " + second.info.node()
-                            + " do not reach each other" + more()
-                            + ": what one needs of the other is made again where it can"
-                            + " have it, or waits for the link");
+                            + " cannot reach each other" + more()
+                            + ": the results that they need from each other are recomputed on a reachable worker, or their tasks wait for the connection");
                 }
             }
         }

@@ -85,7 +85,7 @@ public final class Quarantine {
         }
         return Failure.of(
                 "io.akkord.api.QuarantinedException",
-                "it was executing at " + history.size() + " deaths of its worker's process and is not run again"
+                "the task was running during " + history.size() + " worker crashes and is not run again"
                         + " (akkord.coordinator.executing-deaths): " + String.join("; ", history));
     }
 }

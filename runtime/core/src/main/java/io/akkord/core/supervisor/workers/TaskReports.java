@@ -207,7 +207,7 @@ public final class TaskReports {
                     1,
                     Failure.of(
                             GraphRejectedException.class.getName(),
-                            "the tasks that were returned are refused: " + why)));
+                            "the returned tasks were rejected: " + why)));
             drop(completion);
         });
         return refusal.isPresent();
@@ -262,7 +262,7 @@ public final class TaskReports {
         int digest = completion.columns().digests()[completion.row()];
         if (digest != tasks.digest(task)) {
             recorder.instruct(new Instruction.Warn("operation "
-                    + state.graph().operation(task).displayName() + " gave another result when task "
+                    + state.graph().operation(task).displayName() + " returned a different result when task "
                     + state.graph().key(task) + " ran again: it is not pure; mark the task impure()"));
         }
     }
@@ -329,7 +329,7 @@ public final class TaskReports {
                     Failure.of(
                             "java.lang.IllegalStateException",
                             "the stored result is damaged, and an impure task is never run again; submit the graph"
-                                    + " under a new id to run it anew")));
+                                    + " under a new id to run it again")));
         }
     }
 

@@ -45,13 +45,13 @@ final class UnusableCode {
         String cause = session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
         String reason = lacksProgram
                 ? "the code that was sent with it cannot be loaded on " + cause
-                        + ". The graph goes on when the code is back"
+                        + ". The graph resumes when the code is available again"
                 : "task " + state.graph().key(report.task())
                         + (isUndecodable
                                 ? " has a value that cannot be decoded on "
                                 : " has an operation that is missing on ")
                         + cause
-                        + ". The graph goes on when a worker starts that has the former code, or corrected code";
+                        + ". The graph resumes when a worker starts with the previous code, or corrected code";
         if (session.unusableCode.putIfAbsent(row, reason) == null) {
             session.refusedOperations.set(row);
             sessions.changed();

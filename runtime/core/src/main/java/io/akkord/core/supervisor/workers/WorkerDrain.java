@@ -261,8 +261,8 @@ public final class WorkerDrain {
                 text.append(
                         progress.told
                                 ? " may leave"
-                                : " leaves: " + progress.tasksLeft + " tasks run there, " + progress.resultsLeft
-                                        + " results move to others");
+                                : " leaves: " + progress.tasksLeft + (progress.tasksLeft == 1 ? " task is" : " tasks are") + " still running there, " + progress.resultsLeft
+                                        + (progress.resultsLeft == 1 ? " result is" : " results are") + " moving to other workers");
             }
         }
         return text.isEmpty() ? Optional.empty() : Optional.of(text.toString());

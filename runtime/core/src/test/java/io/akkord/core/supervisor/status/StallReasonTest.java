@@ -31,7 +31,7 @@ class StallReasonTest {
         bench.submit(NONE);
         bench.register("a", 1);
         bench.crash();
-        assertThat(message()).contains("waits for worker a to say what it has");
+        assertThat(message()).contains("waits for worker a to report its tasks and results");
         bench.inventory("a", NONE, NONE, NONE);
         assertThat(message()).isEmpty();
     }
@@ -43,7 +43,7 @@ class StallReasonTest {
         bench.present.clear();
         bench.crash();
         bench.join("b");
-        assertThat(message().orElseThrow()).contains("waits for worker a").contains("given up 5 s after");
+        assertThat(message().orElseThrow()).contains("waits for worker a").contains("the wait ends 5 s after");
         bench.now += 6_000_000_000L;
         bench.decide();
         assertThat(message()).isEmpty();
@@ -80,7 +80,7 @@ class StallReasonTest {
     void whatIsNotSubmittedYetWaitsForItsClient() {
         bench.scheduler.part(0, 0, new byte[] {1});
         bench.decide();
-        assertThat(message().orElseThrow()).contains("not all parts");
+        assertThat(message().orElseThrow()).contains("the submission is incomplete");
     }
 
     @Test

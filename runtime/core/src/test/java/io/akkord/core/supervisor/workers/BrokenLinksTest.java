@@ -64,7 +64,7 @@ class BrokenLinksTest {
         begin(TaskOptions.DEFAULT);
         assertThat(message()).isEmpty();
         say("b", "a", "a-worker-of-another-graph");
-        assertThat(message().orElseThrow()).contains("workers node-b and node-a do not reach each other:");
+        assertThat(message().orElseThrow()).contains("workers node-b and node-a cannot reach each other:");
         say("b");
         assertThat(message()).isEmpty();
     }

@@ -138,7 +138,7 @@ class WorkerDrainTest {
         look();
         assertThat(mayLeave("a")).isFalse();
         assertThat(bench.scheduler.status(new GraphId("g")).message())
-                .hasValueSatisfying(text -> assertThat(text).contains("leaves: 1 tasks run there"));
+                .hasValueSatisfying(text -> assertThat(text).contains("leaves: 1 task is still running there"));
 
         bench.complete("a", Completions.INLINE, 1);
         assertThat(bench.scheduler.isEnded()).isTrue();

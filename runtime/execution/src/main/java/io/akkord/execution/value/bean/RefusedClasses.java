@@ -23,14 +23,14 @@ public final class RefusedClasses {
             new Advice(
                     AutoCloseable.class,
                     "pass what is needed to open it (a host name, a path) and open it inside the operation"),
-            new Advice(Blob.class, "it travels by its bytes, not by its fields"),
+            new Advice(Blob.class, "it is serialized as raw bytes, not as fields"),
             new Advice(Thread.class, "start it inside the operation"),
-            new Advice(Executor.class, "make it inside the operation"),
+            new Advice(Executor.class, "create it inside the operation"),
             new Advice(Future.class, "pass the task, not its future"),
             new Advice(Lock.class, "tasks share nothing; combine their results instead"),
             new Advice(BaseStream.class, "pass a List of its elements"),
             new Advice(Iterator.class, "pass a List of its elements"),
-            new Advice(IdentityHashMap.class, "its keys would lose the identity that it tells them by; pass a HashMap"),
+            new Advice(IdentityHashMap.class, "it compares keys by identity, which serialization does not preserve; pass a HashMap"),
             new Advice(Collection.class, "pass a List"));
 
     private RefusedClasses() {}
@@ -54,7 +54,7 @@ public final class RefusedClasses {
         }
         boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
         if (type.isLocalClass() || (isInner && !isJdk(type))) {
-            return refusal(type, "it is an inner class, which holds on to the object around it; make it a record");
+            return refusal(type, "it is an inner class, which references its enclosing object; make it a record");
         }
         for (Advice advice : ADVICE) {
             if (advice.type().isAssignableFrom(type)) {

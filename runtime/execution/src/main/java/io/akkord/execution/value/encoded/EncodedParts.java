@@ -278,11 +278,11 @@ public final class EncodedParts {
     public static byte[] absent(int part, int count) {
         if (part != PartColumn.index(part)) {
             return PartsForm.undecodable("an exchange of " + (PartColumn.index(part) + 1) + " parts reads a result of "
-                    + count + "; give it the number that its producers make");
+                    + count + "; specify the number of parts that its producers return");
         }
         return PartsForm.undecodable(
                 "there is no part " + part + " in a result of " + count
-                        + " parts; parts are numbered from 0, and the task that makes them must return Parts.of(…) with all that are read");
+                        + " parts; parts are numbered from 0, and the producing task must return Parts.of(…) with every part that is read");
     }
 
     /** The number of parts of the result that a stream begins with. */

@@ -110,8 +110,8 @@ public final class Members {
     /** The failure for a value that was written with other members and cannot be migrated. */
     public UndecodableException changed() {
         return new UndecodableException((type.isRecord()
-                        ? "record " + type.getName() + " has other components"
-                        : "class " + type.getName() + " has other fields")
+                        ? "record " + type.getName() + " has different components"
+                        : "class " + type.getName() + " has different fields")
                 + " on this node than where the value was encoded; use the same jar on all nodes");
     }
 

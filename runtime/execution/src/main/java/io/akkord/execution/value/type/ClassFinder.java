@@ -125,7 +125,7 @@ public final class ClassFinder {
         } catch (ClassNotFoundException | LinkageError e) {
             throw new UndecodableException(
                     "class " + name + " of a value is not on this node: " + e
-                            + ". Maybe put its jar on the class path of every worker (akkord node --classpath)",
+                            + ". Put its jar on the class path of every worker (akkord node --classpath)",
                     e);
         }
     }

@@ -23,7 +23,7 @@ public final class Instances {
             constructor.setAccessible(true);
             return new Instances(type, constructor);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new Unencodable(type.getName() + " cannot be encoded, because no object of it can be made (" + e
+            throw new Unencodable(type.getName() + " cannot be encoded, because it cannot be instantiated (" + e
                     + "); make it a record, or give it a constructor without parameters");
         }
     }
@@ -51,7 +51,7 @@ public final class Instances {
         try {
             return constructor.newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new UndecodableException("no object of class " + type.getName() + " can be made: " + e, e);
+            throw new UndecodableException("no object of class " + type.getName() + " can be created: " + e, e);
         }
     }
 }

@@ -60,7 +60,7 @@ public final class ClusterBenchCommand implements Callable<Integer> {
             cluster.idle(Duration.ofSeconds(idleSeconds));
             long lost = cluster.lostWorkers();
             terminal.say((isRight ? "All results are right" : "A result is WRONG") + ", and " + lost
-                    + " living workers were lost.");
+                    + " live workers were declared lost.");
             run.print(terminal, outcome.put("lostWorkers", lost), directory);
             return isRight && lost == 0 ? ExitCode.OK : ExitCode.FAILED;
         }

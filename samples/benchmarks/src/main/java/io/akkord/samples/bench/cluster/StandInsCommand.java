@@ -105,7 +105,7 @@ public final class StandInsCommand implements Callable<Integer> {
         double cpuPercent = 100 * (coordinator.cpuSeconds() - cpuBefore) / seconds;
         terminal.say(String.format(
                 Locale.ROOT,
-                "The slots were %.1f %% busy. The coordinator used %.0f %% of a core and lost %d stand-ins.",
+                "The slots were %.1f %% busy. The coordinator used %.0f %% of a core and lost %d simulated workers.",
                 busyPercent,
                 cpuPercent,
                 standIns.lost()));

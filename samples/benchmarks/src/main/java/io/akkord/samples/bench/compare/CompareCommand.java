@@ -81,7 +81,7 @@ public final class CompareCommand implements Callable<Integer> {
         Options.requireAtLeast("--steps", steps, 2);
         Options.requireAtLeast("--rounds", rounds, 1);
         if (!Files.isDirectory(peers)) {
-            throw new SettingsException("--peers " + peers + " is no folder; give that of the peers' scripts");
+            throw new SettingsException("--peers " + peers + " is not a directory; specify the directory of the peers' scripts");
         }
         List<Duel> chosen = chosen();
         RunDirectory directory = run.directory("compare");

@@ -81,7 +81,7 @@ public final class GuardCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (!(allow() >= 0 && allow() <= 1)) {
-            throw new SettingsException("--allow is " + allow() + "; give a share from 0 to 1, such as 0.5");
+            throw new SettingsException("--allow is " + allow() + "; give a fraction from 0 to 1, such as 0.5");
         }
         Options.requireAtLeast("--rounds", rounds(), against == null ? 1 : 2);
         Options.requireAtLeast("--warm-seconds", warmSeconds(), 0);
@@ -123,7 +123,7 @@ public final class GuardCommand implements Callable<Integer> {
         for (PairedFigure figure : guard.figures(only)) {
             if (guard.isSlower(figure, options, rounds(), allow())) {
                 terminal.error(figure.label() + " is below " + allow()
-                        + " of the other build's speed; find the change that did it");
+                        + " of the other build's speed; find the change that caused it");
                 code = ExitCode.FAILED;
             }
         }
@@ -143,7 +143,7 @@ public final class GuardCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         terminal.error("the runtime has become slower: " + String.join(", ", slower) + " below " + allow()
-                + " of what was recorded. Run it again on a quiet machine; if it stays, find the change that did it");
+                + " of what was recorded. Run it again on a quiet machine; if the slowdown persists, find the change that caused it");
         return ExitCode.FAILED;
     }
 

@@ -23,7 +23,7 @@ record PairedGuard(Build ours, Build theirs, Terminal terminal, RunOptions run) 
             } else if (wanted.isEmpty() && figure == PairedFigure.GRAPHS) {
                 terminal.say(lack + ", so that is left out");
             } else {
-                throw new SettingsException(lack + "; name another build, or other figures with --only");
+                throw new SettingsException(lack + "; specify another build, or other benchmarks with --only");
             }
         }
         return figures;

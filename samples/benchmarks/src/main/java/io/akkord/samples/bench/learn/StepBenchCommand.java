@@ -93,7 +93,7 @@ public final class StepBenchCommand implements Callable<Integer> {
         }
         terminal.say(String.format(
                 Locale.ROOT,
-                "a step takes %.1f ms whole; in two shards %.1f ms on one worker and %.1f ms on two: %.2f times as fast; overhead %.2f ms",
+                "a step takes %.1f ms unsharded; in two shards %.1f ms on one worker and %.1f ms on two: %.2f times as fast; overhead %.2f ms",
                 unsharded,
                 one,
                 two,

@@ -149,7 +149,7 @@ public final class TaskBenchCommand implements Callable<Integer> {
         double median = Medians.of(seconds);
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,.0f tasks a second, %.2f us a task (wall time times cores; median of %d)",
+                "%,.0f tasks per second, %.2f us per task (wall time times cores; median of %d)",
                 bench.points() / median,
                 median * options.cores() / bench.points() * MICROS_A_SECOND,
                 options.runs()));
@@ -173,7 +173,7 @@ public final class TaskBenchCommand implements Callable<Integer> {
         terminal.say(
                 found.isPresent()
                         ? String.format(Locale.ROOT, "METG(50%%) %.2f us", found.getAsDouble())
-                        : "no METG(50%): not every side of half the peak was reached; change --longest");
+                        : "no METG(50%): the measurements did not cross half of the peak; change --longest");
         Json outcome = described(bench);
         if (found.isPresent()) {
             outcome.put("metgMicros", found.getAsDouble());

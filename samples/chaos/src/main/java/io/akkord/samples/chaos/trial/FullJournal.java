@@ -105,7 +105,7 @@ public final class FullJournal extends Trial {
             begin(session, drawn);
             return false;
         } catch (GraphRejectedException e) {
-            return String.valueOf(e.getMessage()).contains("no new graph is taken");
+            return String.valueOf(e.getMessage()).contains("new graphs are rejected");
         }
     }
 

@@ -172,7 +172,7 @@ class SentCodeClusterTest {
             assertThat(eval(shell, "var open = akkord.open();", "Results.await(open.submit(task).result())"))
                     .isEqualTo("7m");
             assertThat(eval(shell, "rate = 6", "open.submit(task.map(Length::n))"))
-                    .contains("lacks the present value of rate");
+                    .contains("lacks the current value of rate");
             assertThat(eval(shell, "rate = 5", "Results.await(open.submit(task.map(Length::n)).result())"))
                     .isEqualTo("7");
 

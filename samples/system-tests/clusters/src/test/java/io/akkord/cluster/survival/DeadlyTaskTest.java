@@ -62,7 +62,7 @@ class DeadlyTaskTest {
                             () -> handle.result("deadly").toCompletableFuture().get(2, TimeUnit.MINUTES))
                     .rootCause()
                     .isInstanceOf(QuarantinedException.class)
-                    .hasMessageContaining("it was executing at 3 deaths")
+                    .hasMessageContaining("the task was running during 3 worker crashes")
                     .hasMessageContaining("attempt 1 on worker ")
                     .hasMessageContaining("noticed at ")
                     .hasMessageContaining(how);

@@ -134,7 +134,7 @@ class PostgresHousekeepingTest {
         try (AkkordNode node = node(0)) {
             assertThat(node.akkord().compute(id.value(), pay)).isEqualTo(paid);
             assertThat(node.akkord().compute("order:8", pay)).isEqualTo(paidLater);
-            assertThatThrownBy(() -> run(node, id.value())).hasMessageContaining("taken by other work");
+            assertThatThrownBy(() -> run(node, id.value())).hasMessageContaining("already used by a different graph");
             node.akkord().delete(id);
             run(node, id.value());
         }
@@ -158,7 +158,7 @@ class PostgresHousekeepingTest {
         assertThat(command("replay", "endless", "--at", "last").code()).isZero();
         CommandRun early = command("replay", "endless", "--at", "1");
         assertThat(early.code()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(early.err()).contains("was deleted");
+        assertThat(early.err()).contains("were deleted");
         try (AkkordNode node = node(setting)) {
             assertThat(node.akkord()
                             .attach(new GraphId("endless"))

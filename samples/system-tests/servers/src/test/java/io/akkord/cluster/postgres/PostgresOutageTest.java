@@ -81,7 +81,7 @@ class PostgresOutageTest {
         try {
             return OptionalDouble.of(admin.workload(Duration.ofSeconds(1)).slots());
         } catch (AkkordException unknown) {
-            assertThat(unknown).hasMessageContaining("cannot say how many workers it needs");
+            assertThat(unknown).hasMessageContaining("cannot determine how many workers it needs");
             return OptionalDouble.empty();
         }
     }

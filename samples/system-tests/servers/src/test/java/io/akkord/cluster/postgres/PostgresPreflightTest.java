@@ -62,7 +62,7 @@ class PostgresPreflightTest {
     void aWrongPasswordIsSaidAndNotShown() {
         PostgresAccess right = SharedServer.journal();
         PostgresAccess wrong = new PostgresAccess(right.url(), right.user(), "canary-secret", right.schema());
-        assertRefused(wrong, "does not let the user akkord in")
+        assertRefused(wrong, "rejected the login of user akkord")
                 .hasMessageContaining("AKKORD_POSTGRESQL_PASSWORD")
                 .hasMessageNotContaining("canary-secret");
     }
@@ -88,7 +88,7 @@ class PostgresPreflightTest {
     void tablesOfANewerProgramAreRefused() throws SQLException {
         PostgresAccess newer = SharedServer.journal();
         execute(newer, "UPDATE " + newer.schema() + ".journal_schema SET version = 99");
-        assertRefused(newer, "its tables have version 99").hasMessageContaining("start an Akkord at least as new");
+        assertRefused(newer, "its tables have version 99").hasMessageContaining("use an Akkord release at least as new");
     }
 
     /** Rights on the tables are not enough: the numbers of events come from a sequence. */
@@ -115,10 +115,10 @@ class PostgresPreflightTest {
         PostgresAccess journal = SharedServer.journal();
         PostgresAccess closed =
                 at(journal, journal.url() + "?targetServerType=any&options=-c%20default_transaction_read_only=on");
-        assertRefused(closed, "the server takes no writes");
+        assertRefused(closed, "the server is read-only");
         assertRefused(
                 at(journal, journal.url() + "?options=-c%20default_transaction_read_only=on"),
-                "no server there takes writes");
+                "no server there accepts writes");
     }
 
     @Test

@@ -53,7 +53,7 @@ class PostgresRepairTest {
                 .contains("akkord journal repair catalogue --keep 1", "akkord journal repair graph|two --keep 3");
 
         CommandRun look = command("repair", "two", "--keep", "3", "--dry-run");
-        assertThat(look.err()).contains("would discard", "behind event 3, with 1 completed tasks, which run again");
+        assertThat(look.err()).contains("would discard", "after event 3, with 1 completed tasks, which run again");
         assertThat(command("verify", "two").code()).isEqualTo(ExitCode.DAMAGED);
         assertThat(command("repair", "graph|two", "--keep", "3").err()).contains(journal.schema() + ".given_up_events");
         assertThat(command("repair", "coordination", "--keep", "4").code()).isZero();

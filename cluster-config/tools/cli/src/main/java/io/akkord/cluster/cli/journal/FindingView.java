@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.leveldb.file.FilePosition;
@@ -64,7 +65,7 @@ final class FindingView {
             return row(
                     finding,
                     "history",
-                    history.persistenceId() + ", " + history.events() + " events"
+                    history.persistenceId() + ", " + HumanFormat.count(history.events(), "event")
                             + damage(history.damage(), history.place()));
         }
         if (finding instanceof Finding.Bytes bytes) {

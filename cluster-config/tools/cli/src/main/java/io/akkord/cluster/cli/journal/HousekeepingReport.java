@@ -1,6 +1,7 @@
 package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.core.space.RetentionPolicy;
@@ -39,12 +40,12 @@ final class HousekeepingReport {
         } else {
             plan.graphs().forEach(terminal::data);
         }
-        terminal.say((dryRun ? "Would delete " : "Deleted ") + plan.graphs().size() + " graphs, "
-                + plan.snapshotFiles().size() + " snapshots and "
-                + plan.checkpointFolders().size() + " directories of stored results; " + plan.kept() + " graphs remain; "
+        terminal.say((dryRun ? "Would delete " : "Deleted ") + HumanFormat.count(plan.graphs().size(), "graph") + ", "
+                + HumanFormat.count(plan.snapshotFiles().size(), "snapshot") + " and "
+                + HumanFormat.count(plan.checkpointFolders().size(), "directory", "directories") + " of stored results; " + HumanFormat.count(plan.kept(), "graph remains", "graphs remain") + "; "
                 + (dryRun ? (before >> 10) + " KiB are in use" : (before >> 10) + " KiB became " + (after >> 10)));
         if (!plan.unknownFolders().isEmpty()) {
-            terminal.say(plan.unknownFolders().size() + " directories of stored results were kept because this journal does not know them, such as " + plan.unknownFolders().get(0)
+            terminal.say("Kept " + HumanFormat.count(plan.unknownFolders().size(), "directory", "directories") + " of stored results that this journal does not know, such as " + plan.unknownFolders().get(0)
                     + "; delete them by hand if no other cluster uses them");
         }
     }

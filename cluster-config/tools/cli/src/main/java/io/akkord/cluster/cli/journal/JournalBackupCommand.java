@@ -91,20 +91,20 @@ final class JournalBackupCommand implements Callable<Integer> {
     }
 
     private void say(Backup.Report report, Terminal terminal) {
-        terminal.say("Copied " + report.graphs() + " graphs (" + report.unfinished() + " unfinished), "
-                + report.events() + " events and " + copied(report) + " stored results to " + directory);
-        terminal.say("The backup has the sent code of " + report.programs() + " programs, and "
+        terminal.say("Copied " + HumanFormat.count(report.graphs(), "graph") + " (" + report.unfinished() + " unfinished), "
+                + HumanFormat.count(report.events(), "event") + " and " + HumanFormat.count(copied(report), "stored result") + " to " + directory);
+        terminal.say("The backup has the sent code of " + HumanFormat.count(report.programs(), "program") + ", and "
                 + HumanFormat.bytes(report.stateBytes()) + " of stream state");
         if (journalOnly) {
             terminal.say(
-                    "A restore also needs akkord.storage.checkpoints, with " + report.results() + " stored results");
+                    "A restore also needs akkord.storage.checkpoints, with " + HumanFormat.count(report.results(), "stored result"));
         }
         report.brokenStreams()
                 .forEach((stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
         if (!report.missing().isEmpty()) {
             terminal.error(
-                    report.missing().size() + " stored results are left out because the coordinator has no intact copy, starting with the result of " + report.missing().get(0)
+                    HumanFormat.count(report.missing().size(), "stored result is", "stored results are") + " left out because the coordinator has no intact copy, starting with the result of " + report.missing().get(0)
                             + "; check that all nodes share akkord.storage.checkpoints");
         }
     }
@@ -112,7 +112,7 @@ final class JournalBackupCommand implements Callable<Integer> {
     private void sayMissingCode(List<String> graphs, boolean servesCode) {
         if (!graphs.isEmpty()) {
             context.terminal()
-                    .error("the backup lacks the sent code of " + graphs.size() + " graphs, the first being "
+                    .error("the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph") + ", the first being "
                             + graphs.get(0)
                             + (servesCode
                                     ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"

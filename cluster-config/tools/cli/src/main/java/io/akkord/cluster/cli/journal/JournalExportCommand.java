@@ -6,6 +6,7 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.manage.GraphArchive;
 import io.akkord.persistence.replay.GraphJournal;
@@ -51,11 +52,11 @@ final class JournalExportCommand implements Callable<Integer> {
         GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
                 .take(new GraphId(graph.name()), file, leftOut::add, missingFiles::add);
         context.terminal()
-                .say("Wrote " + archive.events().size() + " events and "
-                        + archive.results().size() + " stored results of " + graph.name() + " to " + file + ", digest "
+                .say("Wrote " + HumanFormat.count(archive.events().size(), "event") + " and "
+                        + HumanFormat.count(archive.results().size(), "stored result") + " of " + graph.name() + " to " + file + ", digest "
                         + archive.digest());
         if (archive.files().size() > 0) {
-            context.terminal().say("It also has " + archive.files().size() + " files of sent code and stream state");
+            context.terminal().say("It also has " + HumanFormat.count(archive.files().size(), "file") + " of sent code and stream state");
         }
         missingFiles.forEach(what -> context.terminal()
                 .error("the graph cannot continue from this file alone, because " + what + " in "

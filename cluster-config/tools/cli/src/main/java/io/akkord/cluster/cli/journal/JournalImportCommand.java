@@ -3,6 +3,7 @@ package io.akkord.cluster.cli.journal;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.manage.GraphArchive;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class JournalImportCommand implements Callable<Integer> {
                 .say(
                         put
                                 ? "Graph " + graph + " is now in " + journal + ", with "
-                                        + archive.events().size() + " events"
+                                        + HumanFormat.count(archive.events().size(), "event")
                                 : "Graph " + graph + " is in " + journal + " already, with identical events");
         JournalExportCommand.lacking(graph).ifPresent(context.terminal()::say);
         if (options.json()) {

@@ -7,6 +7,7 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.DurationConverter;
 import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterAccess;
@@ -93,7 +94,7 @@ final class JournalPruneCommand implements Callable<Integer> {
         } else {
             gone.forEach(terminal::data);
         }
-        terminal.say((dryRun ? "Would delete " : "Deleted ") + gone.size() + " graphs; " + kept + " graphs remain");
+        terminal.say((dryRun ? "Would delete " : "Deleted ") + HumanFormat.count(gone.size(), "graph") + "; " + HumanFormat.count(kept, "graph remains", "graphs remain"));
         return gone.size() == expired.size() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -4,6 +4,7 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.Finding;
@@ -65,7 +66,7 @@ final class JournalRestoreCommand implements Callable<Integer> {
         }
         long graphs = options.restore().from(journal, store);
         context.terminal()
-                .say("Restored " + graphs + " graphs to " + options.place() + ", and their files to "
+                .say("Restored " + HumanFormat.count(graphs, "graph") + " to " + options.place() + ", and their files to "
                         + options.checkpoints(""));
         if (options.json()) {
             context.terminal()

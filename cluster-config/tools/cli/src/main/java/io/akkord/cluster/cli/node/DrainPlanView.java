@@ -43,7 +43,7 @@ final class DrainPlanView {
         }
         List<String> lines = new ArrayList<>(List.of(node + " would leave"));
         if (plan.node().isCoordinator()) {
-            lines.add(plan.supervised().size() + " graphs would continue on another coordinator");
+            lines.add(HumanFormat.count(plan.supervised().size(), "graph") + " would continue on another coordinator");
         }
         if (plan.node().worker().isPresent()) {
             lines.addAll(ofWorker(plan));

@@ -5,6 +5,7 @@ import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Version;
 import io.akkord.cluster.node.AkkordNode;
@@ -105,7 +106,8 @@ public final class NodeCommand implements Callable<Integer> {
             String secure =
                     options.certificates().map(certs -> " --certs " + certs).orElse("");
             say.accept("next: akkord node --role worker --join " + node.address() + secure
-                    + " --classpath JAR | akkord list --cluster " + node.address() + secure);
+                    + " --directory " + HumanFormat.shellWord(node.directory().toString()) + " --classpath JAR");
+            say.accept("next: akkord list --cluster " + node.address() + secure);
         }
         Json ready = Json.object()
                 .put("ready", true)

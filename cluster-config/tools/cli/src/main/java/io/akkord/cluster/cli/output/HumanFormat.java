@@ -33,6 +33,20 @@ public final class HumanFormat {
                 : String.format(Locale.ROOT, "%.1f %s", bytes / Math.pow(1024, power), UNITS.get(power - 1));
     }
 
+    /** Formats a number with a noun that has a regular plural: {@code 1 event}, {@code 2 events}. */
+    public static String count(long number, String noun) {
+        return count(number, noun, noun + "s");
+    }
+
+    public static String count(long number, String singular, String plural) {
+        return number + " " + (number == 1 ? singular : plural);
+    }
+
+    /** Quotes a word of a suggested command if a shell would otherwise split or expand it. */
+    public static String shellWord(String word) {
+        return word.matches("[\\w./:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
     /** Empty if there is no whole. */
     public static String percent(long part, long whole) {
         return whole <= 0 ? "" : Math.round(100.0 * part / whole) + " %";

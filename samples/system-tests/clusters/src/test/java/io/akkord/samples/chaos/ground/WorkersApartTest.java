@@ -88,7 +88,7 @@ class WorkersApartTest {
             GraphHandle<Integer> sum = session.submit("sum", Task.gather(blocks).map(WorkersApartTest::bytes));
             CompletableFuture<String> told = new CompletableFuture<>();
             sum.onProgress(status -> status.message()
-                    .filter(message -> message.contains("do not reach each other"))
+                    .filter(message -> message.contains("cannot reach each other"))
                     .ifPresent(told::complete));
             assertThat(sum.result().toCompletableFuture().get(2, TimeUnit.MINUTES))
                     .isEqualTo(BLOCKS * BYTES + BLOCKS * (BLOCKS - 1) / 2);
