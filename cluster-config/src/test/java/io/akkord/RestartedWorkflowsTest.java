@@ -84,7 +84,7 @@ class RestartedWorkflowsTest {
                             Task.call(RestartedWorkflowsTest::charge, "declined")
                                     .effect()
                                     .withRetry(daily)),
-                    "has failed 1 of 3 tries");
+                    "has failed 1 of 3 attempts");
             Statuses.awaitMessage(
                     session.submit(
                             "offer", Task.call(RestartedWorkflowsTest::offer).impure()),

@@ -151,7 +151,7 @@ abstract class ActionCommandChecks {
     void shortPausesBetweenTriesAreRecordedWhenTheyAddUpAndAllTriesAreCounted() {
         GraphHandle<String> graph =
                 charging("hiccups", new RetryPolicy(4, Duration.ofMillis(20), 15.6, Duration.ofMillis(4_900)));
-        until("status hiccups", "has failed 3 of 4 tries");
+        until("status hiccups", "has failed 3 of 4 attempts");
         run("ada", "retry hiccups");
         assertThatThrownBy(graph::await)
                 .isInstanceOfSatisfying(TaskFailedException.class, failed -> assertThat(failed.attempt())
