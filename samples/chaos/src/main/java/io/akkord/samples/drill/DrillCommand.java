@@ -19,13 +19,7 @@ import picocli.CommandLine.Option;
 /** The failure drill as a command. */
 @Command(
         name = "drill",
-        description = {
-            "Run a graph on processes, kill -9 all of them at once again and again, and count what ran although its"
-                    + " result was safe.",
-            "Exit code 0 only if the result is right, no task with a durable result ran again, every kill hit an"
-                    + " unfinished graph, and none cost more than the tasks that ran and the completions that may wait for"
-                    + " the journal."
-        })
+        description = {"Checks that durable results survive crashes.", "A graph runs on a local cluster. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if the result is correct, no task with a durable result ran again, and every kill hit an unfinished graph. In addition, a kill may lose only running tasks and the completions that are allowed to wait for the journal."})
 public final class DrillCommand implements Callable<Integer> {
 
     /** Completions that a worker may have that the journal does not hold, as shipped. */
@@ -33,7 +27,7 @@ public final class DrillCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--kills", description = "How often everything is killed. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--kills", description = "Sets how many times all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 5;
 
     @Mixin
@@ -60,7 +54,7 @@ public final class DrillCommand implements Callable<Integer> {
                 drill.slots(),
                 drill.timeoutSeconds());
         terminal.say("drill  " + drill.tasks() + " tasks on " + drill.workers() + " workers, " + kills
-                + " kills of everything, seed " + drill.seed() + "   journal: " + directory.path());
+                + " kills of all processes, seed " + drill.seed() + "   journal: " + directory.path());
         Outcome outcome = new Drill(orders, trace -> new DrillGraph(drill.tasks(), trace), directory, terminal).run();
         say(outcome);
         terminal.say("next: " + directory.journalCommand());
@@ -91,7 +85,7 @@ public final class DrillCommand implements Callable<Integer> {
     private void say(Outcome outcome) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,d tasks ran %,d times in %.1f s; of %d kills %d hit the graph at work",
+                "%,d tasks ran %,d times in %.1f s; of %d kills %d hit the running graph",
                 drill.tasks(),
                 outcome.executions(),
                 outcome.seconds(),
@@ -109,7 +103,7 @@ public final class DrillCommand implements Callable<Integer> {
                 longest(outcome, Toll::readySeconds),
                 longest(outcome, Toll::resumeSeconds)));
         if (!isAsPromised(outcome)) {
-            terminal.error("that is not what was promised. The journal, the witness file and the logs are kept");
+            terminal.error("a guarantee was violated. The journal, the witness file and the logs are kept");
         }
     }
 
