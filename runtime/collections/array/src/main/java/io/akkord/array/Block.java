@@ -4,18 +4,27 @@ import java.lang.reflect.Array;
 import java.util.Arrays;
 
 /**
- * A piece of an array, or a whole one, as a task's result: its elements in one Java array, the last axis fastest
- * (C order).
+ * Holds a computed chunk or an entire array in memory, as one flat Java array in row-major (C) order.
  *
- * <p>Equal when shapes and elements are. The arrays are shared, not copied: leave them alone once they are in a block.
+ * <p>Blocks are equal if their shapes and elements are equal. Arrays are shared rather than copied, so do not modify
+ * them.
  *
- * @param shape elements along each axis; none for a single number
- * @param data {@code double[]}, {@code float[]}, {@code long[]}, {@code int[]} or {@code boolean[]}, or a {@link ComplexArray},
- *     of as many elements
+ * <pre>{@code
+ * Block block = Block.of(new double[] {1, 2, 3, 4, 5, 6}, 2, 3);
+ * double last = block.at(1, 2);
+ * }</pre>
+ *
+ * @param shape the length of each axis, which is empty for a scalar
+ * @param data a {@code double[]}, {@code float[]}, {@code long[]}, {@code int[]}, {@code boolean[]} or
+ *     {@link ComplexArray}
  */
 public record Block(int[] shape, Object data) {
 
-    /** Throws {@link IllegalArgumentException} when shape and data do not match. */
+    /**
+     * Creates a block without copying its arrays.
+     *
+     * @throws IllegalArgumentException if the data has an unsupported type or does not match the shape
+     */
     public Block {
         DType.of(data);
         if (Shapes.size(shape) != DType.length(data)) {
@@ -24,72 +33,101 @@ public record Block(int[] shape, Object data) {
         }
     }
 
-    /** Zeros, or false. */
+    /** Creates a block filled with zeros, or with false for booleans. */
     public static Block zeros(DType dtype, int... shape) {
         return new Block(shape, dtype.allocate(Math.toIntExact(Shapes.size(shape))));
     }
 
-    /** These elements in this shape; without a shape, along one axis. */
+    /** Wraps a flat Java array in a block of the given shape. Without a shape, the block is one-dimensional. */
     public static Block of(Object data, int... shape) {
         return new Block(shape.length == 0 ? new int[] {DType.length(data)} : shape, data);
     }
 
-    /** A single number, of shape {@code ()}. */
+    /** Creates a zero-dimensional block that holds one double. */
     public static Block scalar(double value) {
         return new Block(new int[0], new double[] {value});
     }
 
-    /** The type of the elements. */
+    /** Returns the element type. */
     public DType dtype() {
         return DType.of(data);
     }
 
-    /** Number of axes. */
+    /** Returns the number of axes. */
     public int rank() {
         return shape.length;
     }
 
-    /** Number of elements. */
+    /** Returns the number of elements. */
     public int size() {
         return DType.length(data);
     }
 
-    /** The same elements in another shape of the same size. */
+    /** Returns a block that shares these elements and has another shape of the same size. */
     public Block reshape(int... other) {
         return new Block(other, data);
     }
 
-    /** The elements, not copied; a ClassCastException says what they are instead. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public double[] doubles() {
         return (double[]) data;
     }
 
-    /** The elements, not copied. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public float[] floats() {
         return (float[]) data;
     }
 
-    /** The elements, not copied. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public long[] longs() {
         return (long[]) data;
     }
 
-    /** The elements, not copied. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public int[] ints() {
         return (int[]) data;
     }
 
-    /** The elements, not copied. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public boolean[] booleans() {
         return (boolean[]) data;
     }
 
-    /** The elements, not copied. */
+    /**
+     * Returns the backing array without copying or converting it.
+     *
+     * @throws ClassCastException if the block has another element type
+     */
     public ComplexArray complexes() {
         return (ComplexArray) data;
     }
 
-    /** The element at this place, counted from 0 along each axis; true is 1. Complex ones: {@link #complexes}. */
+    /**
+     * Returns the element at one zero-based index per axis as a double, with true converted to 1. Use
+     * {@link #complexes} for complex elements.
+     *
+     * @throws IndexOutOfBoundsException if the indices do not match the shape
+     */
     public double at(int... index) {
         if (index.length != shape.length) {
             throw new IndexOutOfBoundsException(index.length + " indices for an array of shape " + Shapes.text(shape));
@@ -101,17 +139,17 @@ public record Block(int[] shape, Object data) {
         return element(flat);
     }
 
-    /** The element at this place in C order; true is 1. */
+    /** Returns the element at a row-major position as a double, with true converted to 1. */
     public double element(int flat) {
         return data instanceof boolean[] flags ? (flags[flat] ? 1 : 0) : Array.getDouble(data, flat);
     }
 
-    /** As {@link #element}, for whole numbers, without loss. */
+    /** Returns the integer or boolean element at a row-major position as a long, without loss of precision. */
     public long wholeElement(int flat) {
         return data instanceof boolean[] flags ? (flags[flat] ? 1 : 0) : Array.getLong(data, flat);
     }
 
-    /** The same elements in an array of their own. */
+    /** Returns a block with its own copy of the elements. */
     public Block copy() {
         Block copy = zeros(dtype(), shape);
         Object from = data instanceof ComplexArray complex ? complex.parts() : data;
@@ -120,7 +158,7 @@ public record Block(int[] shape, Object data) {
         return copy;
     }
 
-    /** The elements as doubles; the array itself if they are. */
+    /** Returns the elements converted to doubles. For a block of doubles, the result is the backing array itself. */
     public double[] toDoubles() {
         if (data instanceof double[] values) {
             return values;
@@ -142,7 +180,7 @@ public record Block(int[] shape, Object data) {
         return 31 * Arrays.hashCode(shape) + Arrays.deepHashCode(new Object[] {data});
     }
 
-    /** Type and shape only, such as {@code Block[double, (3, 4)]}. */
+    /** Returns the element type and shape, such as {@code Block[double, (3, 4)]}. */
     @Override
     public String toString() {
         return "Block[" + dtype() + ", " + Shapes.text(shape) + "]";

@@ -1,16 +1,16 @@
 package io.akkord.array;
 
-/** What stands beyond the ends of an array, in NumPy's words for {@code pad}. */
+/** Selects how an array is extended beyond its edges, using the mode names of {@code numpy.pad}. */
 public enum Boundary {
-    /** A number. */
+    /** Pads with a constant value. */
     CONSTANT,
-    /** The element at the end. */
+    /** Repeats the edge element. */
     EDGE,
-    /** Mirrored at the element at the end, which is not repeated. */
+    /** Mirrors the array without repeating the edge element. */
     REFLECT,
-    /** Mirrored behind the element at the end, which is repeated. */
+    /** Mirrors the array including the edge element. */
     SYMMETRIC,
-    /** The other end. */
+    /** Continues with the elements from the opposite edge. */
     WRAP;
 
     /** Where the element of a place beyond the ends stands. */

@@ -13,15 +13,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A lazy n-dimensional array in chunks. Operations build expressions; {@link #compute} runs a graph that has a task for
- * each chunk that is needed, with elementwise chains, and the reductions after them, fused into one pass over memory.
+ * Represents a lazy n-dimensional array that is divided into chunks, like a Dask array.
  *
- * <p>Shapes, types and broadcasting follow NumPy. What does not fit is refused when the expression is built, with an
- * IllegalArgumentException that names the shapes. Immutable; safe for use by several threads.
+ * <p>Operations build an expression, and {@link #compute(Session)} runs a graph with tasks for the required chunks.
+ * Chains of elementwise operations and a final reduction are fused into one pass over memory. Obtain arrays from
+ * {@link Create}, {@link Randoms}, {@link NumpyFiles} or {@link ZarrArrays}.
+ *
+ * <p>Shapes, types and broadcasting follow NumPy. Incompatible shapes cause an {@link IllegalArgumentException} when
+ * you build the expression. Instances are immutable and thread-safe.
  *
  * <pre>{@code
  * Chunked x = Randoms.seeded(42).normal(10_000, 10_000);
- * double mean = x.plus(x.transpose()).mean().computeScalar(session);
+ * double mean = x.plus(x.transpose()).mean().computeScalar(akkord);
  * }</pre>
  */
 public final class Chunked
@@ -33,7 +36,7 @@ public final class Chunked
         this.node = node;
     }
 
-    /** For the library's own use. */
+    /** Wraps an expression node. This method is intended for use within Akkord. */
     public static Chunked of(Node node) {
         return new Chunked(node);
     }
@@ -43,55 +46,62 @@ public final class Chunked
         return node;
     }
 
-    /** Type of the elements. */
+    /** Returns the element type. */
     public DType dtype() {
         return node.dtype();
     }
 
-    /** How it is cut. */
+    /** Returns the division of this array into chunks. */
     public Chunks chunks() {
         return node.chunks();
     }
 
-    /** Lengths along each axis. */
+    /** Returns the length of each axis. */
     public long[] shape() {
         return node.chunks().shape();
     }
 
-    /** Number of axes. */
+    /** Returns the number of axes. */
     public int rank() {
         return node.chunks().rank();
     }
 
-    /** Number of elements. */
+    /** Returns the number of elements. */
     public long size() {
         return node.chunks().size();
     }
 
-    /** Bytes of all elements. */
+    /** Returns the total size of the elements in bytes. */
     public long bytes() {
         return size() * dtype().bytes();
     }
 
-    /** The same array in chunks of these lengths along each axis; -1 for the whole axis. */
+    /**
+     * Returns this array with regular chunks of the given lengths.
+     *
+     * @param chunk one length per axis, or a single length for all axes; -1 selects an entire axis
+     */
     public Chunked rechunk(int... chunk) {
         return rechunk(Chunks.regular(shape(), chunk));
     }
 
     /**
-     * The same array in other chunks. Memory stays bounded: where one step would need very many pieces at once, there are
-     * several.
+     * Returns this array with other chunks. If one task would have to combine too many pieces, rechunking uses several
+     * stages to bound memory usage.
      */
     public Chunked rechunk(Chunks chunks) {
         return of(Rechunking.rechunk(node, chunks));
     }
 
-    /** The tasks of all chunks, in C order, to be used in other graphs. */
+    /** Returns one task per chunk in row-major order, for use in other graphs. */
     public List<Task<Block>> tasks() {
         return new Lowering(List.of(node)).all(node);
     }
 
-    /** The whole array as one task's result. */
+    /**
+     * Returns a task that assembles the entire array into one block. Compute the task under a graph name to make the
+     * computation resumable.
+     */
     public Task<Block> task() {
         return whole(this, tasks());
     }
@@ -115,7 +125,10 @@ public final class Chunked
         return new Rearrangement.Assembly(shape, at);
     }
 
-    /** One graph of several arrays, each with its chunks as outputs {@code NAME/0}, {@code NAME/1}, … */
+    /**
+     * Returns one graph for several named arrays. The chunks of each array become the outputs {@code NAME/0},
+     * {@code NAME/1} and so on.
+     */
     public static Graph graph(java.util.Map<String, Chunked> arrays) {
         Lowering lowering =
                 new Lowering(arrays.values().stream().map(Chunked::node).toList());
@@ -129,7 +142,11 @@ public final class Chunked
         return new Graph(outputs);
     }
 
-    /** The whole array of its chunks, such as the outputs of {@link #graph}. */
+    /**
+     * Assembles the entire array from computed chunks, such as the outputs of {@link #graph}.
+     *
+     * @param chunk a function that returns the block for a chunk number
+     */
     public Block assemble(java.util.function.IntFunction<Block> chunk) {
         List<Block> blocks = java.util.stream.IntStream.range(0, chunks().count())
                 .mapToObj(chunk)
@@ -137,12 +154,27 @@ public final class Chunked
         return blocks.size() == 1 ? blocks.get(0) : Rearrangement.assemble(assembly(this), blocks);
     }
 
-    /** Computes the whole array. It must fit into one Java array. */
+    /**
+     * Computes the entire array and blocks until the result is available.
+     *
+     * <p>The result must fit into one Java array, although intermediate arrays may be larger than memory. Reduce or
+     * slice a larger result first, or write it with {@link ZarrArrays}. Each call submits a new graph, so use
+     * {@link #compute(Session, Chunked...)} to share work between results.
+     *
+     * <pre>{@code
+     * long[] squares = Create.arange(5).square().compute(akkord).longs();
+     * }</pre>
+     */
     public Block compute(Session session) {
         return compute(session, this).get(0);
     }
 
-    /** Computes several arrays in one graph, sharing what they have in common. */
+    /**
+     * Computes several arrays in one graph that shares their common subexpressions, and blocks until all results are
+     * available.
+     *
+     * @return one block per array, in argument order
+     */
     public static List<Block> compute(Session session, Chunked... arrays) {
         Lowering lowering =
                 new Lowering(Arrays.stream(arrays).map(Chunked::node).toList());
@@ -154,23 +186,27 @@ public final class Chunked
     }
 
     /**
-     * Computes all chunks now and leaves them on the workers, as long as the graph is open: the array that is returned is made
-     * of them, for {@link #compute(OpenGraph)} and further arrays of the same graph. Waits until they are there; what fails is
-     * thrown as by {@link #compute(Session)}.
+     * Computes all chunks and keeps them on the workers while the graph is open. This method blocks and reports
+     * failures like {@link #compute(Session)}.
+     *
+     * @return an array backed by the stored chunks, for use with {@link #compute(OpenGraph)} on the same graph
      */
     public Chunked persist(OpenGraph graph) {
         return Persisted.of(this, graph);
     }
 
-    /** As {@link #compute(Session)}, in a graph that has arrays of {@link #persist}. */
+    /**
+     * Computes the entire array within an open graph, where it can use {@linkplain #persist persisted} chunks. This
+     * method blocks.
+     */
     public Block compute(OpenGraph graph) {
         return Persisted.await(graph.submit(task()));
     }
 
     /**
-     * Computes the only element; true is 1.
+     * Computes an array with a single element and returns that element, with true converted to 1. This method blocks.
      *
-     * @throws IllegalArgumentException if there are more, or none
+     * @throws IllegalArgumentException if the array does not have exactly one element
      */
     public double computeScalar(Session session) {
         if (size() != 1) {
@@ -180,18 +216,18 @@ public final class Chunked
         return compute(session).element(0);
     }
 
-    /** Shape, type, chunks, bytes and number of tasks. */
+    /** Returns the shape, element type, chunks, size and task count without computing the array. */
     @Override
     public String toString() {
         return PlanText.line(this);
     }
 
-    /** The plan for people: what is computed together, in how many tasks, in which order. */
+    /** Returns a readable plan that lists the fused operations in order, with their chunk and task counts. */
     public String explain() {
         return PlanText.plan(this);
     }
 
-    /** A drawing of the chunk grid and of the nodes of the expression, as a file's content. */
+    /** Returns an SVG drawing of the chunk grid and the expression. */
     public String visualize() {
         return Drawing.svg(this);
     }

@@ -3,13 +3,22 @@ package io.akkord.array;
 import java.util.Arrays;
 
 /**
- * How an array is cut: the lengths of its chunks along each axis. Chunks are numbered in C order. Immutable.
+ * Describes how an array is divided into chunks along each axis. Chunks are numbered in row-major (C) order.
  *
- * <p>Every axis has at least one chunk; an axis of length 0 has one of length 0.
+ * <p>Every axis has at least one chunk, so an empty axis has one chunk of length 0. Instances are immutable and
+ * thread-safe.
+ *
+ * <pre>{@code
+ * Chunks chunks = Chunks.regular(new long[] {100_000, 50}, 10_000, -1);
+ * Chunked ones = Create.full(chunks, DType.FLOAT, 1);
+ * }</pre>
  */
 public final class Chunks {
 
-    /** Bytes of a chunk when nothing else is said: large enough to hide what a task costs, and a few fit in any heap. */
+    /**
+     * Specifies the default chunk size of 32 MiB, which amortizes task overhead while letting several chunks fit into a
+     * small heap.
+     */
     public static final long AUTO_BYTES = 32L << 20;
 
     private final int[][] lengths;
@@ -38,9 +47,9 @@ public final class Chunks {
     }
 
     /**
-     * Chunks of these lengths along each axis.
+     * Creates a chunk grid from one array of chunk lengths per axis.
      *
-     * @throws IllegalArgumentException if an axis has none, or one is negative, or there are too many
+     * @throws IllegalArgumentException if an axis has no chunks, a length is negative, or there are too many chunks
      */
     public static Chunks of(int[]... lengths) {
         int[][] copy = new int[lengths.length][];
@@ -55,10 +64,10 @@ public final class Chunks {
     }
 
     /**
-     * Chunks of one length along each axis, the last one maybe shorter.
+     * Creates a grid of equally sized chunks, in which the last chunk of each axis may be shorter.
      *
-     * @param chunk length along each axis, or one for all; -1 for the whole axis
-     * @throws IllegalArgumentException if the number of lengths is another, or one is 0 or less than -1
+     * @param chunk one length per axis, or a single length for all axes; -1 selects an entire axis
+     * @throws IllegalArgumentException if the number of lengths is wrong, or a length is 0 or less than -1
      */
     public static Chunks regular(long[] shape, int... chunk) {
         Shapes.size(shape);
@@ -85,12 +94,12 @@ public final class Chunks {
         return lengths;
     }
 
-    /** Chunks of about {@link #AUTO_BYTES}. */
+    /** Creates a grid whose chunks occupy at most {@link #AUTO_BYTES} each. */
     public static Chunks auto(long[] shape, DType dtype) {
         return auto(shape, dtype, AUTO_BYTES);
     }
 
-    /** Chunks of at most so many bytes, about as long along one axis as along the others. */
+    /** Creates a grid whose chunks occupy at most {@code bytes} each and have roughly equal lengths along all axes. */
     public static Chunks auto(long[] shape, DType dtype, long bytes) {
         long elements = Math.min(Integer.MAX_VALUE - 8, Math.max(1, bytes / dtype.bytes()));
         int[] chunk = new int[shape.length];
@@ -107,53 +116,57 @@ public final class Chunks {
         return shape.length == 0 ? new Chunks(new int[0][]) : regular(shape, chunk);
     }
 
-    /** Lengths of the whole array. */
+    /** Returns the shape of the entire array. */
     public long[] shape() {
         return shape.clone();
     }
 
+    /** Returns the number of axes. */
     public int rank() {
         return shape.length;
     }
 
-    /** Length of the whole array along an axis. */
+    /** Returns the length of the entire array along an axis. */
     public long length(int axis) {
         return shape[axis];
     }
 
-    /** Number of elements of the whole array. */
+    /** Returns the number of elements in the entire array. */
     public long size() {
         return Shapes.size(shape);
     }
 
-    /** Number of chunks. */
+    /** Returns the total number of chunks. */
     public int count() {
         return count;
     }
 
-    /** Number of chunks along an axis. */
+    /** Returns the number of chunks along an axis. */
     public int count(int axis) {
         return lengths[axis].length;
     }
 
-    /** Lengths of the chunks along an axis. */
+    /** Returns a copy of the chunk lengths along an axis. */
     public int[] lengths(int axis) {
         return lengths[axis].clone();
     }
 
-    /** All lengths, by axis. */
+    /** Returns a copy of the chunk lengths of every axis. */
     public int[][] lengths() {
         int[][] copy = new int[lengths.length][];
         Arrays.setAll(copy, this::lengths);
         return copy;
     }
 
-    /** Where a chunk begins along an axis; the chunk after the last begins at the axis's length. */
+    /**
+     * Returns the index at which a chunk starts along an axis. Passing the axis's chunk count returns the length of the
+     * axis.
+     */
     public long start(int axis, int chunk) {
         return starts[axis][chunk];
     }
 
-    /** The chunk of an axis that has this element. */
+    /** Returns the position along an axis of the chunk that contains the given element index. */
     public int chunkAt(int axis, long element) {
         int found = Arrays.binarySearch(starts[axis], element);
         int chunk = found >= 0 ? found : -found - 2;
@@ -163,7 +176,7 @@ public final class Chunks {
         return Math.min(chunk, lengths[axis].length - 1);
     }
 
-    /** The place of a chunk along each axis. */
+    /** Converts a chunk number to its coordinates in the chunk grid. */
     public int[] place(int chunk) {
         int[] place = new int[shape.length];
         int rest = chunk;
@@ -174,7 +187,7 @@ public final class Chunks {
         return place;
     }
 
-    /** The number of the chunk at this place. */
+    /** Converts coordinates in the chunk grid to a chunk number. */
     public int number(int... place) {
         int number = 0;
         for (int axis = 0; axis < shape.length; axis++) {
@@ -183,7 +196,7 @@ public final class Chunks {
         return number;
     }
 
-    /** Shape of one chunk. */
+    /** Returns the shape of the chunk with the given number. */
     public int[] chunkShape(int chunk) {
         int[] place = place(chunk);
         int[] one = new int[place.length];
@@ -191,7 +204,7 @@ public final class Chunks {
         return one;
     }
 
-    /** What part of the array a chunk is. */
+    /** Returns the region of the array that a chunk covers. */
     public Region region(int chunk) {
         int[] place = place(chunk);
         long[] from = new long[place.length];
@@ -199,7 +212,7 @@ public final class Chunks {
         return new Region(from, chunkShape(chunk), shape());
     }
 
-    /** Elements of the largest chunk. */
+    /** Returns the number of elements in the largest chunk. */
     public long largest() {
         long size = 1;
         for (int[] axis : lengths) {
@@ -208,7 +221,7 @@ public final class Chunks {
         return size;
     }
 
-    /** The same chunks, but others along one axis. */
+    /** Returns a copy with other chunk lengths along one axis. */
     public Chunks with(int axis, int... other) {
         int[][] all = lengths();
         all[axis] = other;
@@ -225,7 +238,7 @@ public final class Chunks {
         return Arrays.deepHashCode(lengths);
     }
 
-    /** The lengths by axis, such as {@code ((2, 2, 1), (4,))}; long lists are shortened. */
+    /** Returns the chunk lengths by axis, such as {@code ((2, 2, 1), (4,))}, abbreviating long lists. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("(");

@@ -3,14 +3,17 @@ package io.akkord.array;
 import java.util.Arrays;
 
 /**
- * The elements of an array of complex numbers, as {@code double[]} holds those of one of doubles. The array is shared, not
- * copied.
+ * Holds a flat array of double-precision complex numbers. Arrays are shared rather than copied, so do not modify them.
  *
- * @param parts real and imaginary part of each number in turn, as BLAS and NumPy have them
+ * @param parts the interleaved real and imaginary parts, as in BLAS and NumPy
  */
 public record ComplexArray(double[] parts) {
 
-    /** Throws {@link IllegalArgumentException} when a part is missing. */
+    /**
+     * Wraps interleaved real and imaginary parts.
+     *
+     * @throws IllegalArgumentException if the number of parts is odd
+     */
     public ComplexArray {
         if (parts.length % 2 != 0) {
             throw new IllegalArgumentException(
@@ -18,7 +21,7 @@ public record ComplexArray(double[] parts) {
         }
     }
 
-    /** Numbers of these parts, or with the imaginary part 0 if there is only one array. */
+    /** Creates complex numbers from separate arrays of real and imaginary parts. Omitted imaginary parts are 0. */
     public static ComplexArray of(double[] real, double... imaginary) {
         if (imaginary.length != real.length && imaginary.length != 0) {
             throw new IllegalArgumentException(
@@ -32,15 +35,17 @@ public record ComplexArray(double[] parts) {
         return new ComplexArray(parts);
     }
 
-    /** Number of complex numbers. */
+    /** Returns the number of complex elements. */
     public int length() {
         return parts.length / 2;
     }
 
+    /** Returns the real part of the element at an index. */
     public double real(int i) {
         return parts[2 * i];
     }
 
+    /** Returns the imaginary part of the element at an index. */
     public double imaginary(int i) {
         return parts[2 * i + 1];
     }
@@ -55,7 +60,7 @@ public record ComplexArray(double[] parts) {
         return Arrays.hashCode(parts);
     }
 
-    /** The length only, such as {@code ComplexArray[3]}. */
+    /** Returns the type and length, such as {@code ComplexArray[3]}. */
     @Override
     public String toString() {
         return "ComplexArray[" + length() + "]";

@@ -12,32 +12,40 @@ import io.akkord.array.tile.Op;
 import java.util.Arrays;
 import java.util.List;
 
-/** New arrays. Without chunks of their own they are cut by {@link Chunks#auto}. */
+/**
+ * Creates lazy arrays from constants, ranges, Java arrays and tasks. New arrays use {@link Chunks#auto} unless you
+ * specify their chunks.
+ *
+ * <pre>{@code
+ * Chunked matrix = Create.of(new double[] {1, 2, 3, 4, 5, 6}, 2, 3);
+ * Block shifted = matrix.plus(Create.arange(3)).compute(akkord);
+ * }</pre>
+ */
 public final class Create {
 
     private Create() {}
 
-    /** Zeros, as doubles. */
+    /** Returns an array of doubles filled with zeros. */
     public static Chunked zeros(long... shape) {
         return full(Chunks.auto(shape, DType.DOUBLE), DType.DOUBLE, 0);
     }
 
-    /** Ones, as doubles. */
+    /** Returns an array of doubles filled with ones. */
     public static Chunked ones(long... shape) {
         return full(Chunks.auto(shape, DType.DOUBLE), DType.DOUBLE, 1);
     }
 
-    /** One value everywhere. */
+    /** Returns an array of the given type filled with one value. */
     public static Chunked full(Chunks chunks, DType type, double value) {
         return Chunked.of(Expressions.constant(type, chunks, value));
     }
 
-    /** The numbers from 0 to below this one, as longs. */
+    /** Returns the longs from 0 (inclusive) to {@code end} (exclusive). */
     public static Chunked arange(long end) {
         return Chunked.of(ElementwiseNode.index(Chunks.auto(new long[] {end}, DType.LONG), 0));
     }
 
-    /** Whole numbers from {@code start} to before {@code end}. */
+    /** Returns the longs from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step. */
     public static Chunked arange(long start, long end, long step) {
         if (step == 0) {
             throw new IllegalArgumentException("the step of arange is 0; give another");
@@ -59,7 +67,7 @@ public final class Create {
                 + " has more elements than an array can have, or no number of them");
     }
 
-    /** Numbers with fractions from {@code start} to before {@code end}. */
+    /** Returns the doubles from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step. */
     public static Chunked arange(double start, double end, double step) {
         if (step == 0 || Double.isNaN(step)) {
             throw new IllegalArgumentException("the step of arange is " + step + "; give another");
@@ -71,7 +79,7 @@ public final class Create {
         return arange((long) Math.max(0, count)).times(step).plus(start);
     }
 
-    /** So many numbers from {@code start} to {@code end}, both included, evenly spaced. */
+    /** Returns {@code count} evenly spaced doubles from {@code start} to {@code end}, including both bounds. */
     public static Chunked linspace(double start, double end, long count) {
         if (count <= 1) {
             return full(Chunks.auto(new long[] {count}, DType.DOUBLE), DType.DOUBLE, start);
@@ -84,7 +92,10 @@ public final class Create {
                         index.times(step).plus(start));
     }
 
-    /** Ones on a diagonal, zeros elsewhere; diagonal 1 is the one above the main one. */
+    /**
+     * Returns a matrix with ones on a diagonal and zeros elsewhere. Diagonal 0 is the main diagonal, and positive
+     * diagonals lie above it.
+     */
     public static Chunked eye(Chunks chunks, long diagonal) {
         if (chunks.rank() != 2) {
             throw new IllegalArgumentException("eye has two axes, but the chunks are " + chunks);
@@ -92,23 +103,29 @@ public final class Create {
         return index(chunks, 0).plus(diagonal).equalTo(index(chunks, 1)).astype(DType.DOUBLE);
     }
 
-    /** Ones on the main diagonal of a square. */
+    /** Returns the identity matrix with {@code n} rows and columns. */
     public static Chunked eye(long n) {
         return eye(Chunks.auto(new long[] {n, n}, DType.DOUBLE), 0);
     }
 
-    /** The index of each element along an axis; with arithmetic on it, any function of indices. */
+    /**
+     * Returns an array in which each element is its own index along an axis. Combine such arrays to compute any
+     * function of the indices.
+     */
     public static Chunked index(Chunks chunks, int axis) {
         return Chunked.of(ElementwiseNode.index(chunks, Shapes.axis(axis, chunks.rank())));
     }
 
-    /** A Java array's elements in this shape; without one, along one axis. They travel with the graph. */
+    /**
+     * Returns an array with the elements of a flat Java array in row-major order. Without a shape, the result is
+     * one-dimensional. The elements are sent with the graph.
+     */
     public static Chunked of(Object data, int... shape) {
         Block block = Block.of(data, shape);
         return of(block, Chunks.auto(Shapes.toLongs(block.shape()), block.dtype()));
     }
 
-    /** A block, cut. Its elements travel with the graph. */
+    /** Returns an array that divides a block into the given chunks. The elements are sent with the graph. */
     public static Chunked of(Block block, Chunks chunks) {
         if (!Arrays.equals(Shapes.toLongs(block.shape()), chunks.shape())) {
             throw new IllegalArgumentException("the chunks are of shape " + Shapes.text(chunks.shape())
@@ -124,9 +141,10 @@ public final class Create {
     }
 
     /**
-     * An array of which each chunk is made by an operation of the user's from where it lies.
+     * Returns an array whose chunks are generated by a custom operation on the workers.
      *
-     * @param operation must return a block of the region's shape and of this type
+     * @param operation an operation that receives a region and returns a block with that region's shape and the
+     *     declared type
      */
     public static Chunked fromRegions(Chunks chunks, DType type, Operation1<Region, Block> operation) {
         return Chunked.of(new Node(
@@ -137,7 +155,11 @@ public final class Create {
                 (chunk, lowering) -> Task.call(operation, chunks.region(chunk))));
     }
 
-    /** An array whose chunks are results of tasks, in C order. */
+    /**
+     * Returns an array whose chunks are the results of the given tasks, in row-major order.
+     *
+     * @throws IllegalArgumentException unless there is exactly one task per chunk
+     */
     public static Chunked fromTasks(Chunks chunks, DType type, List<Task<Block>> tasks) {
         if (tasks.size() != chunks.count()) {
             throw new IllegalArgumentException(tasks.size() + " tasks for " + chunks.count() + " chunks");
@@ -146,24 +168,24 @@ public final class Create {
         return Chunked.of(new Node("tasks", type, chunks, List.of(), (chunk, lowering) -> all.get(chunk)));
     }
 
-    /** Complex numbers of their real and imaginary parts. */
+    /** Returns a complex array with the given real and imaginary parts. */
     public static Chunked complex(Chunked real, Chunked imaginary) {
         return Chunked.of(Expressions.binary(Op.COMPLEX, real.node(), imaginary.node()));
     }
 
-    /** One complex number, of shape {@code ()}: beside any array it is broadcast. */
+    /** Returns a zero-dimensional complex array, which broadcasts against any array. */
     public static Chunked complex(double real, double imaginary) {
         return of(new Block(new int[0], new ComplexArray(new double[] {real, imaginary})), Chunks.of());
     }
 
-    /** Arrays one after the other along an axis. */
+    /** Joins arrays along an existing axis. All other axes must have equal lengths. */
     public static Chunked concatenate(int axis, Chunked... arrays) {
         List<Node> nodes = Arrays.stream(arrays).map(Chunked::node).toList();
         int rank = nodes.isEmpty() ? 0 : arrays[0].rank();
         return Chunked.of(Joining.concatenate(nodes, nodes.isEmpty() ? 0 : Shapes.axis(axis, rank)));
     }
 
-    /** Arrays of one shape side by side along a new axis. */
+    /** Joins arrays of the same shape along a new axis. */
     public static Chunked stack(int axis, Chunked... arrays) {
         for (Chunked array : arrays) {
             if (!Arrays.equals(array.shape(), arrays[0].shape())) {

@@ -3,19 +3,19 @@ package io.akkord.array;
 import java.lang.reflect.Array;
 import java.util.Locale;
 
-/** The element types of arrays, from the narrowest to the widest, with NumPy's rules for mixing them. */
+/** Lists the element types of arrays from narrowest to widest. Mixed types are promoted by NumPy's rules. */
 public enum DType {
-    /** NumPy's bool. */
+    /** Corresponds to NumPy's {@code bool}. */
     BOOLEAN(1),
-    /** NumPy's int32; wraps around. */
+    /** Corresponds to NumPy's {@code int32} and wraps around on overflow. */
     INT(4),
-    /** NumPy's int64; wraps around. */
+    /** Corresponds to NumPy's {@code int64} and wraps around on overflow. */
     LONG(8),
-    /** NumPy's float32. */
+    /** Corresponds to NumPy's {@code float32}. */
     FLOAT(4),
-    /** NumPy's float64. */
+    /** Corresponds to NumPy's {@code float64}. */
     DOUBLE(8),
-    /** NumPy's complex128; has no order. */
+    /** Corresponds to NumPy's {@code complex128}, but does not support ordering. */
     COMPLEX(16);
 
     private final int bytes;
@@ -24,39 +24,39 @@ public enum DType {
         this.bytes = bytes;
     }
 
-    /** Bytes of one element. */
+    /** Returns the size of one element in bytes. */
     public int bytes() {
         return bytes;
     }
 
-    /** Whether it is FLOAT or DOUBLE. */
+    /** Returns whether this type is {@link #FLOAT} or {@link #DOUBLE}. */
     public boolean isFloating() {
         return this == FLOAT || this == DOUBLE;
     }
 
-    /** Whether it is BOOLEAN, INT or LONG. */
+    /** Returns whether this type is {@link #BOOLEAN}, {@link #INT} or {@link #LONG}. */
     public boolean isWhole() {
         return compareTo(LONG) <= 0;
     }
 
-    /** The type of results of operations on both, as {@code numpy.promote_types} gives it. */
+    /** Returns the result type of an operation on two types, like {@code numpy.promote_types}. */
     public static DType promote(DType a, DType b) {
         DType wide = a.compareTo(b) >= 0 ? a : b;
         DType narrow = wide == a ? b : a;
         return wide == FLOAT && (narrow == INT || narrow == LONG) ? DOUBLE : wide;
     }
 
-    /** This type, or DOUBLE if it is none with fractions. */
+    /** Returns {@link #DOUBLE} for boolean and integer types, and this type otherwise. */
     public DType floating() {
         return isWhole() ? DOUBLE : this;
     }
 
-    /** The type in which elements are summed up: LONG, DOUBLE or COMPLEX. */
+    /** Returns the type in which sums are accumulated: {@link #LONG}, {@link #DOUBLE} or {@link #COMPLEX}. */
     public DType wide() {
         return isWhole() ? LONG : this == FLOAT ? DOUBLE : this;
     }
 
-    /** A new array of so many zeros. */
+    /** Allocates a zero-filled Java array or {@link ComplexArray} of this type. */
     public Object allocate(int length) {
         return switch (this) {
             case BOOLEAN -> new boolean[length];
@@ -74,9 +74,9 @@ public enum DType {
     }
 
     /**
-     * The type of the elements that an array holds.
+     * Returns the element type of a Java array or {@link ComplexArray}.
      *
-     * @throws IllegalArgumentException if there is none for it
+     * @throws IllegalArgumentException if the type is unsupported
      */
     public static DType of(Object data) {
         if (data instanceof double[]) {

@@ -8,19 +8,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Discrete Fourier transforms, of arrays of any type, as complex numbers. Each axis that is transformed becomes one chunk; any
- * length takes n log n steps. Backwards, sums are divided by the length.
+ * Provides lazy discrete Fourier transforms for arrays of any element type.
+ *
+ * <p>Each transformed axis is merged into a single chunk. Transforms take O(n log n) time for every length, and inverse
+ * transforms divide by the length.
  */
 public final class Fourier {
 
     private Fourier() {}
 
-    /** The transform along these axes, or all if none is given. */
+    /** Returns the complex Fourier transform along the given axes, or along all axes if none is given. */
     public static Chunked fft(Chunked array, int... axes) {
         return transform(array, false, axes);
     }
 
-    /** The inverse of {@link #fft}. */
+    /** Returns the inverse of {@link #fft} along the given axes, or along all axes if none is given. */
     public static Chunked ifft(Chunked array, int... axes) {
         return transform(array, true, axes);
     }
@@ -34,16 +36,20 @@ public final class Fourier {
         return Chunked.of(node);
     }
 
-    /** The half of the transform of a real array along an axis that determines the other one. */
+    /**
+     * Returns the {@code n / 2 + 1} non-negative frequency terms of a real array's transform along an axis of length
+     * {@code n}.
+     */
     public static Chunked rfft(Chunked array, int axis) {
         int along = Shapes.axis(axis, array.rank());
         return part(fft(array, axis), along, Slice.to(array.shape()[along] / 2 + 1));
     }
 
     /**
-     * The real array whose {@link #rfft} this is.
+     * Returns the real array whose {@link #rfft} is the given spectrum.
      *
-     * @param length of the result along the axis: two of them have a half of one length
+     * @param length the output length along the axis, which is required because two lengths produce spectra of the same
+     *     size
      */
     public static Chunked irfft(Chunked half, long length, int axis) {
         int along = Shapes.axis(axis, half.rank());
@@ -65,12 +71,14 @@ public final class Fourier {
         return array.slice(slices);
     }
 
-    /** Frequency 0 brought to the middle along an axis. */
+    /** Moves the zero-frequency term to the center of an axis, like {@code numpy.fft.fftshift}. */
     public static Chunked shift(Chunked array, int axis) {
         return array.roll(array.shape()[Shapes.axis(axis, array.rank())] / 2, axis);
     }
 
-    /** The frequencies of a transform of so many samples, in cycles for each unit of their spacing. */
+    /**
+     * Returns the frequencies of a transform in cycles per unit of the sample spacing, like {@code numpy.fft.fftfreq}.
+     */
     public static Chunked frequencies(long length, double spacing) {
         Chunked index = Create.arange(length);
         return index.greater((length - 1) / 2).where(index.minus(length), index).dividedBy(length * spacing);

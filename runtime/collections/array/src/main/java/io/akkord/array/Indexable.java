@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Parts of arrays. Negative indices count from the back. */
+/** Provides slicing and indexing of arrays. Negative indices count from the end of an axis. */
 public sealed interface Indexable extends ArrayOperand permits Chunked {
 
-    /** A part: one slice for each of the first axes; the others are taken whole. */
+    /** Returns the part selected by one slice for each leading axis. The remaining axes are kept entirely. */
     default Chunked slice(Slice... slices) {
         if (slices.length > node().chunks().rank()) {
             throw new IndexOutOfBoundsException("too many indices for array: array is "
@@ -24,7 +24,10 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         return Chunked.of(Slicing.slice(node(), List.of(slices)));
     }
 
-    /** A part in Python's form: {@code slice("1:-1, ::2")}; a single number takes one index and drops the axis. */
+    /**
+     * Returns the part selected by Python slice syntax, such as {@code "1:-1, ::2"}. A single integer selects one index
+     * and removes its axis.
+     */
     default Chunked slice(String text) {
         String[] parts = text.isBlank() ? new String[0] : text.split(",", -1);
         Slice[] slices = new Slice[parts.length];
@@ -60,7 +63,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         return Slice.of(place, place + 1);
     }
 
-    /** One element along an axis, which is dropped. */
+    /** Returns the subarray at one index along an axis, with that axis removed. */
     default Chunked at(long index, int axis) {
         int along = Shapes.axis(axis, node().chunks().rank());
         Slice[] slices = new Slice[along + 1];
@@ -71,13 +74,13 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         return Chunked.of(Joining.squeeze(slice(slices).node(), dropped));
     }
 
-    /** The elements at these indices along an axis, in this order, as often as they are named. */
+    /** Returns the elements at the given indices along an axis. Indices may repeat and appear in any order. */
     default Chunked take(long[] indices, int axis) {
         return Chunked.of(
                 Taking.take(node(), indices, Shapes.axis(axis, node().chunks().rank())));
     }
 
-    /** The elements along an axis whose flag is set. */
+    /** Returns the elements along an axis whose flags are true. There must be one flag per index. */
     default Chunked take(boolean[] flags, int axis) {
         int along = Shapes.axis(axis, node().chunks().rank());
         if (flags.length != node().chunks().length(along)) {
@@ -94,10 +97,12 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
     }
 
     /**
-     * The elements whose flags are set, in C order along one axis. No array here has a length that is not known, so the flags
-     * of each chunk are counted now, by a graph of its own on the session; the elements are computed with the result.
+     * Returns a one-dimensional array of the elements where a mask is true, in row-major order.
      *
-     * @param mask booleans of this array's shape
+     * <p>Every array must have a known shape, so this method blocks while a separate graph counts the true values. The
+     * selected elements are computed lazily.
+     *
+     * @param mask a boolean array with the shape of this array
      */
     default Chunked select(Session session, Chunked mask) {
         requireFlags(mask);
@@ -110,9 +115,10 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
     }
 
     /**
-     * The elements along an axis whose flags are set; see {@link #select(Session, Chunked)}.
+     * Returns the elements along an axis where a mask is true. This method blocks like
+     * {@link #select(Session, Chunked)}.
      *
-     * @param mask booleans along one axis, as many as this array has elements along {@code axis}
+     * @param mask a one-dimensional boolean array with the length of the axis
      */
     default Chunked select(Session session, Chunked mask, int axis) {
         requireFlags(mask);
@@ -139,7 +145,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         }
     }
 
-    /** Backwards along these axes, or all. */
+    /** Returns this array reversed along the given axes, or along all axes if none is given. */
     default Chunked flip(int... axes) {
         boolean[] chosen = Shapes.axes(axes, node().chunks().rank());
         List<Slice> slices = new ArrayList<>();
@@ -149,7 +155,9 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         return Chunked.of(Slicing.slice(node(), slices));
     }
 
-    /** Shifted along an axis; what leaves at the end comes in at the beginning. */
+    /**
+     * Returns this array shifted cyclically along an axis, so that elements that pass the end reappear at the start.
+     */
     default Chunked roll(long shift, int axis) {
         int along = Shapes.axis(axis, node().chunks().rank());
         long length = node().chunks().length(along);

@@ -8,8 +8,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Linear algebra on chunked matrices, in doubles. What a task holds at once is said with each method; matrices that are
- * singular, or not positive definite, fail the task that finds it.
+ * Provides lazy, double-precision linear algebra on real chunked matrices. If a method requires a nonsingular or
+ * positive definite matrix, the task that detects a violation fails.
+ *
+ * <pre>{@code
+ * Chunked matrix = Create.of(new double[] {2, 0, 0, 4}, 2, 2);
+ * double[] solution = Linear.solve(matrix, Create.ones(2)).compute(akkord).doubles();
+ * }</pre>
  */
 public final class Linear {
 
@@ -17,31 +22,48 @@ public final class Linear {
 
     private Linear() {}
 
-    /** An orthonormal and an upper triangular factor. */
+    /**
+     * Holds the lazy factors of a QR decomposition.
+     *
+     * @param q the factor with orthonormal columns
+     * @param r the upper triangular factor
+     */
     public record Qr(Chunked q, Chunked r) {}
 
-    /** Left singular vectors as columns, singular values from the greatest, right singular vectors as rows. */
+    /**
+     * Holds the lazy factors of a singular value decomposition.
+     *
+     * @param u the left singular vectors as columns
+     * @param s the singular values in descending order
+     * @param vt the right singular vectors as rows
+     */
     public record Svd(Chunked u, Chunked s, Chunked vt) {}
 
     /**
-     * Row i of {@code lower upper} is row {@code permutation[i]} of the matrix.
+     * Holds the lazy factors of an LU decomposition. Row {@code i} of the product of the factors equals row
+     * {@code permutation[i]} of the matrix.
      *
-     * @param permutation of longs
+     * @param permutation the row indices as longs
+     * @param lower the lower triangular factor with a unit diagonal
+     * @param upper the upper triangular factor
      */
     public record Lu(Chunked permutation, Chunked lower, Chunked upper) {}
 
     /**
-     * The reduced QR decomposition of a matrix with at least as many rows as columns, by a tree over chunks of rows. A task
-     * holds one chunk of rows, with all columns.
+     * Returns the reduced QR decomposition of a tall or square matrix, using a tree over row chunks. Each task holds
+     * one row chunk with all columns.
      *
-     * @throws IllegalArgumentException if it is wider than tall
+     * @throws IllegalArgumentException if the matrix has more columns than rows
      */
     public static Qr qr(Chunked matrix) {
         TallSkinny tall = TallSkinny.of(matrix.node());
         return new Qr(Chunked.of(tall.q()), Chunked.of(tall.r()));
     }
 
-    /** The reduced singular value decomposition of a tall, or a wide, matrix of few columns, or rows; see {@link #qr}. */
+    /**
+     * Returns the reduced singular value decomposition of a matrix with few columns or few rows. Memory usage is the
+     * same as for {@link #qr}.
+     */
     public static Svd svd(Chunked matrix) {
         requireMatrix(matrix);
         if (matrix.shape()[0] < matrix.shape()[1]) {
@@ -54,8 +76,10 @@ public final class Linear {
     }
 
     /**
-     * The greatest k singular values and their vectors, approximately, of a matrix of any shape: by a random projection and
-     * two power iterations (Halko, Martinsson, Tropp 2011). Exact up to rounding if the rank is at most k.
+     * Approximates the {@code k} largest singular values and their vectors for a matrix of any shape.
+     *
+     * <p>The algorithm uses a random projection and two power iterations (Halko, Martinsson and Tropp, 2011). The
+     * result is exact up to rounding if the rank is at most {@code k}.
      */
     public static Svd svdCompressed(Chunked matrix, int k, long seed) {
         requireMatrix(matrix);
@@ -81,14 +105,17 @@ public final class Linear {
     }
 
     /**
-     * The lower Cholesky factor of a symmetric positive definite matrix, by square blocks; a task holds three. Only the lower
-     * triangle counts.
+     * Returns the lower Cholesky factor of a symmetric positive definite matrix, reading only its lower triangle. Each
+     * task holds three square chunks.
      */
     public static Chunked cholesky(Chunked matrix) {
         return Chunked.of(Factoring.cholesky(matrix.node()));
     }
 
-    /** LU with partial pivoting; a task holds two panels of all rows and a chunk's columns. */
+    /**
+     * Returns the LU decomposition with partial pivoting. Each task holds two panels, each with all rows and the
+     * columns of one chunk.
+     */
     public static Lu lu(Chunked matrix) {
         Chunked both = Chunked.of(Factoring.lu(matrix.node()));
         Chunks chunks = both.chunks();
@@ -97,34 +124,44 @@ public final class Linear {
                 Chunked.of(Factoring.permutation(matrix.node())), tril(both, -1).plus(unit), triu(both, 0));
     }
 
-    /** The solution x of {@code matrix x = right}, by LU. */
+    /** Returns the solution {@code x} of the square system {@code matrix * x = right}, using LU decomposition. */
     public static Chunked solve(Chunked matrix, Chunked right) {
         return Chunked.of(Factoring.solve(matrix.node(), right.node()));
     }
 
-    /** The solution of a triangular system; the matrix is held whole by a task, right-hand sides are cut by columns. */
+    /**
+     * Returns the solution of a triangular system. Each task holds the entire matrix and some columns of the right-hand
+     * side.
+     *
+     * @param lower true for a lower triangular matrix, or false for an upper triangular matrix
+     */
     public static Chunked solveTriangular(Chunked matrix, Chunked right, boolean lower) {
         return Chunked.of(Factoring.solveTriangular(matrix.node(), right.node(), lower, false));
     }
 
-    /** The inverse, by LU; better not made where {@link #solve} does. */
+    /**
+     * Returns the inverse of a square matrix, using LU decomposition. Prefer {@link #solve} for solving linear systems.
+     */
     public static Chunked inverse(Chunked matrix) {
         requireMatrix(matrix);
         return solve(matrix, Create.eye(matrix.chunks(), 0));
     }
 
-    /** The determinant, by LU. */
+    /** Returns the determinant of a square matrix, using LU decomposition. */
     public static Chunked determinant(Chunked matrix) {
         return Chunked.of(Factoring.determinant(matrix.node()));
     }
 
-    /** The x with the least norm of {@code matrix x - right}, by QR, for a tall matrix of full rank. */
+    /**
+     * Returns the {@code x} that minimizes the norm of {@code matrix * x - right}, using QR decomposition. The matrix
+     * must be tall and have full rank.
+     */
     public static Chunked leastSquares(Chunked matrix, Chunked right) {
         Qr qr = qr(matrix);
         return solveTriangular(qr.r(), Products.dot(qr.q().transpose(), right), false);
     }
 
-    /** The elements on and below a diagonal; zeros elsewhere. */
+    /** Returns the matrix with all elements above the given diagonal set to 0. Diagonal 0 is the main diagonal. */
     public static Chunked tril(Chunked matrix, long diagonal) {
         return Create.index(matrix.chunks(), -2)
                 .plus(diagonal)
@@ -132,7 +169,7 @@ public final class Linear {
                 .where(matrix, zeros(matrix));
     }
 
-    /** The elements on and above a diagonal; zeros elsewhere. */
+    /** Returns the matrix with all elements below the given diagonal set to 0. Diagonal 0 is the main diagonal. */
     public static Chunked triu(Chunked matrix, long diagonal) {
         return Create.index(matrix.chunks(), -2)
                 .plus(diagonal)
@@ -144,7 +181,7 @@ public final class Linear {
         return Create.full(like.chunks(), like.dtype(), 0);
     }
 
-    /** The main diagonal. */
+    /** Returns the main diagonal of a matrix as a one-dimensional array. */
     public static Chunked diagonal(Chunked matrix) {
         requireMatrix(matrix);
         long n = Math.min(matrix.shape()[0], matrix.shape()[1]);

@@ -10,18 +10,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Users' operations on chunks, with the elements around them where wanted, and borders around arrays. */
+/**
+ * Applies custom operations to chunks, optionally with overlap, and pads arrays. Operations are sent to workers like
+ * the operations of a {@code Task}, and must not modify their input blocks.
+ */
 public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
 
-    /** An operation on each chunk, which keeps its shape. The operation travels by its name: see {@code Task}. */
+    /**
+     * Returns a lazy array that applies a shape-preserving operation to each chunk, like Dask's {@code map_blocks}.
+     *
+     * @param type the element type of the blocks that the operation returns
+     */
     default Chunked mapBlocks(Operation1<Block, Block> operation, DType type) {
         return Chunked.of(Mapping.map(node(), operation, type, node().chunks()));
     }
 
     /**
-     * An operation on each chunk that changes shapes.
+     * Returns a lazy array that applies a shape-changing operation to each chunk.
      *
-     * @param chunks of the result; as many as there are now, taken in C order
+     * @param chunks the chunks of the result, which correspond one to one to the input chunks in row-major order
      */
     default Chunked mapBlocks(Operation1<Block, Block> operation, DType type, Chunks chunks) {
         if (chunks.count() != node().chunks().count()) {
@@ -31,17 +38,17 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
         return Chunked.of(Mapping.map(node(), operation, type, chunks));
     }
 
-    /** An operation on chunks of this array and of another one of the same shape. */
+    /** Returns a lazy array that applies an operation to corresponding chunks of two arrays of the same shape. */
     default Chunked mapBlocks(Operation2<Block, Block, Block> operation, DType type, Chunked other) {
         return Chunked.of(Mapping.map(node(), other.node(), operation, type));
     }
 
     /**
-     * An operation on each chunk together with the elements around it; it keeps the shape that it is given, and what belongs
-     * to the neighbours is cut off afterwards.
+     * Returns a lazy array that applies an operation to each chunk together with its surrounding elements, like Dask's
+     * {@code map_overlap}. The operation must preserve the shape of its input, and the overlap is trimmed afterward.
      *
-     * @param depth elements on each side along each axis
-     * @param boundary what stands beyond the ends; zeros for {@link Boundary#CONSTANT}
+     * @param depth the number of overlapping elements on each side, per axis
+     * @param boundary the padding at the array's edges, which is 0 for {@link Boundary#CONSTANT}
      */
     default Chunked mapOverlap(Operation1<Block, Block> operation, DType type, int[] depth, Boundary boundary) {
         requireDepth(depth);
@@ -51,7 +58,11 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
         return Chunked.of(Mapping.overlap(padded, node().chunks(), depth, depth, operation, type));
     }
 
-    /** As above, but chunks at the ends are given nothing beyond them. */
+    /**
+     * Returns a lazy array that applies an operation to overlapping chunks, without padding at the array's edges.
+     *
+     * @param depth the number of overlapping elements on each side, per axis
+     */
     default Chunked mapOverlap(Operation1<Block, Block> operation, DType type, int... depth) {
         requireDepth(depth);
         return Chunked.of(Mapping.overlap(node(), node().chunks(), depth, new int[depth.length], operation, type));
@@ -66,10 +77,10 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
     }
 
     /**
-     * With a border.
+     * Returns this array with padding around its edges.
      *
-     * @param number for {@link Boundary#CONSTANT}
-     * @param widths for each axis the number of elements before and after
+     * @param number the fill value for {@link Boundary#CONSTANT}
+     * @param widths for each axis, the number of elements to add before and after the array
      */
     default Chunked pad(Boundary boundary, double number, int[]... widths) {
         int rank = node().chunks().rank();

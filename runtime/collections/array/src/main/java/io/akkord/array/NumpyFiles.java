@@ -20,31 +20,38 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * NumPy's files as arrays, and arrays as NumPy's files. A file is read by the tasks of the chunks, each its part, so it
- * must have the same path on all workers, or a URL, below their {@code akkord.files.allow}; only its header is read when the
- * expression is built.
+ * Reads and writes arrays in NumPy's file formats.
+ *
+ * <p>Opening an {@code .npy} file reads only its header, and each chunk's task later reads its own part. The path or
+ * URL must therefore identify the same file on all workers and be permitted by their {@code akkord.files.allow}
+ * setting.
+ *
+ * <pre>{@code
+ * Chunked values = NumpyFiles.open("values.npy");
+ * akkord.compute(NumpyFiles.saveStack(values.times(2), "doubled"));
+ * }</pre>
  */
 public final class NumpyFiles {
 
     private NumpyFiles() {}
 
-    /** The array of an {@code .npy} file, in chunks of about {@link Chunks#AUTO_BYTES}. */
+    /** Opens an {@code .npy} file as a lazy array with chunks of about {@link Chunks#AUTO_BYTES}. */
     public static Chunked open(Path path) {
         return open(ArrayFile.of(path).url());
     }
 
-    /** As {@link #open(Path)}, of a URL or a path. */
+    /** Opens an {@code .npy} file by path or URL, like {@link #open(Path)}. */
     public static Chunked open(String url) {
         NpyShape file = NpyShape.of(url);
         return open(ArrayFile.of(url), file, Chunks.auto(file.shape(), file.type()));
     }
 
-    /** The array of an {@code .npy} file in these chunks. */
+    /** Opens an {@code .npy} file as a lazy array with the given chunks, which must match the file's shape. */
     public static Chunked open(Path path, Chunks chunks) {
         return open(ArrayFile.of(path).url(), chunks);
     }
 
-    /** As {@link #open(Path, Chunks)}, of a URL or a path. */
+    /** Opens an {@code .npy} file by path or URL, like {@link #open(Path, Chunks)}. */
     public static Chunked open(String url, Chunks chunks) {
         return open(ArrayFile.of(url), NpyShape.of(url), chunks);
     }
@@ -64,23 +71,23 @@ public final class NumpyFiles {
                         Task.call(Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk)))));
     }
 
-    /** An array of an {@code .npz} file. It is read here and travels with the graph. */
+    /** Reads a named array from an {@code .npz} archive immediately. The elements are sent with the graph. */
     public static Chunked openArchive(Path path, String name) {
         return openArchive(ArrayFile.of(path).url(), name);
     }
 
-    /** As {@link #openArchive(Path, String)}, of a URL or a path. */
+    /** Reads an array from an {@code .npz} archive by path or URL, like {@link #openArchive(Path, String)}. */
     public static Chunked openArchive(String url, String name) {
         Block block = Npz.read(ArrayFile.of(url), name);
         return Create.of(block, Chunks.auto(Shapes.toLongs(block.shape()), block.dtype()));
     }
 
-    /** Files one after the other along the first axis, each a chunk. */
+    /** Concatenates {@code .npy} files along the first axis, with one chunk per file. */
     public static Chunked stack(List<Path> files) {
         return stack(files.stream().map(file -> ArrayFile.of(file).url()).toArray(String[]::new));
     }
 
-    /** As {@link #stack(List)}, of URLs or paths. */
+    /** Concatenates {@code .npy} files by path or URL, like {@link #stack(List)}. */
     public static Chunked stack(String... urls) {
         return Create.concatenate(0, Stream.of(urls).map(NumpyFiles::openWhole).toArray(Chunked[]::new));
     }
@@ -91,15 +98,15 @@ public final class NumpyFiles {
     }
 
     /**
-     * The stack that {@link #saveStack} wrote: {@code 0.npy}, {@code 1.npy} and so on.
+     * Opens a directory of files named {@code 0.npy}, {@code 1.npy} and so on, as written by {@link #saveStack}.
      *
-     * @throws IllegalArgumentException if one of them is missing
+     * @throws IllegalArgumentException if the directory has no such files or their numbering has a gap
      */
     public static Chunked openStack(Path directory) {
         return openStack(ArrayFile.of(directory).url());
     }
 
-    /** As {@link #openStack(Path)}, of a URL or a path. */
+    /** Opens a directory of numbered files by path or URL, like {@link #openStack(Path)}. */
     public static Chunked openStack(String url) {
         ArrayFile directory = ArrayFile.of(url);
         Set<Integer> numbers = new TreeSet<>();
@@ -125,17 +132,20 @@ public final class NumpyFiles {
     }
 
     /**
-     * Saves an array as files {@code NUMBER.npy} in the directory, one for each chunk along the first axis; other axes
-     * become whole. Each task gives the path of one file, and is done when all of them are there: until then there is
-     * no stack in the directory, or an earlier one. The tasks rest on effects that may be repeated.
+     * Returns tasks that save an array as numbered {@code .npy} files, with one file per chunk along the first axis.
+     * Chunks along other axes are merged.
      *
-     * @throws IllegalArgumentException if the array is read from the stack in this directory
+     * <p>The writes are idempotent effects. Until all files are written, the directory contains either the previous
+     * stack or no stack.
+     *
+     * @return one task per file, which returns the file's path once the entire stack is complete
+     * @throws IllegalArgumentException if the array is read from the stack in the same directory
      */
     public static List<Task<String>> saveStack(Chunked array, Path directory) {
         return saveStack(array, ArrayFile.of(directory).url());
     }
 
-    /** As {@link #saveStack(Chunked, Path)}, to a URL or a path. */
+    /** Returns tasks that save an array to a path or URL, like {@link #saveStack(Chunked, Path)}. */
     public static List<Task<String>> saveStack(Chunked array, String url) {
         ArrayFile directory = ArrayFile.of(url);
         int[] chunk = new int[array.rank()];

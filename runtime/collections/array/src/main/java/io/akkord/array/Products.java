@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Products of arrays: native BLAS for doubles and floats, one thread a task, and whole numbers without loss. Chunks along
- * the axes that are summed over are those of the first operand.
+ * Provides lazy matrix and tensor products. Float and double products use native BLAS with one thread per task, and
+ * integer products use integer arithmetic. The first operand determines the chunks along the summed axes.
  */
 public final class Products {
 
@@ -19,9 +19,9 @@ public final class Products {
     private Products() {}
 
     /**
-     * The matrix product as {@code numpy.matmul} defines it; leading axes are broadcast.
+     * Returns the matrix product as defined by {@code numpy.matmul}, broadcasting the leading axes.
      *
-     * @throws IllegalArgumentException if the shapes do not fit
+     * @throws IllegalArgumentException if the shapes are incompatible
      */
     public static Chunked matmul(Chunked a, Chunked b) {
         if (a.rank() == 0 || b.rank() == 0) {
@@ -53,7 +53,10 @@ public final class Products {
         return java.util.Arrays.equals(shape, array.shape()) ? array : array.broadcastTo(shape);
     }
 
-    /** Sum of products over the last axis of the first and the last but one (or only) of the second. */
+    /**
+     * Returns the sum of products over the last axis of {@code a} and the second-to-last or only axis of {@code b},
+     * like {@code numpy.dot}.
+     */
     public static Chunked dot(Chunked a, Chunked b) {
         if (a.rank() == 0 || b.rank() == 0) {
             return a.times(b);
@@ -61,7 +64,7 @@ public final class Products {
         return tensordot(a, new int[] {-1}, b, new int[] {b.rank() == 1 ? 0 : -2});
     }
 
-    /** Sum of products over the given axes, in pairs. */
+    /** Returns the sum of products over the given pairs of axes, like {@code numpy.tensordot}. */
     public static Chunked tensordot(Chunked a, int[] axesOfA, Chunked b, int[] axesOfB) {
         if (axesOfA.length != axesOfB.length) {
             throw new IllegalArgumentException("shape-mismatch for sum: " + axesOfA.length + " axes of the first and "
@@ -84,16 +87,18 @@ public final class Products {
         return contract(a, new String(first), b, new String(second), out.toString());
     }
 
-    /** Each element of the first times each of the second, both flattened. */
+    /** Returns the outer product of two arrays after flattening them. */
     public static Chunked outer(Chunked a, Chunked b) {
         return contract(a.flatten(), "i", b.flatten(), "j", "ij");
     }
 
     /**
-     * Einstein's sum of two operands, such as {@code einsum("bij,bjk->bik", a, b)}. Without an arrow the result has the
-     * letters that stand once, in alphabetical order. A letter that stands twice in one operand takes its diagonal.
+     * Returns the Einstein summation of two operands, such as {@code einsum("bij,bjk->bik", a, b)}.
      *
-     * @throws IllegalArgumentException if the letters do not fit the operands
+     * <p>Without an arrow, the result has the subscripts that occur once, in alphabetical order. A subscript that
+     * occurs twice in one operand selects a diagonal.
+     *
+     * @throws IllegalArgumentException if the subscripts do not match the operands
      */
     public static Chunked einsum(String letters, Chunked a, Chunked b) {
         Matcher found = EINSUM.matcher(letters.replace(" ", ""));

@@ -5,12 +5,16 @@ import io.akkord.array.expr.Expressions;
 import io.akkord.array.tile.Op;
 
 /**
- * Random arrays from a seed. The number of an element is a function of the seed, of how many arrays were made before, and
- * of the element's place in the whole array: so it is the same however the array is cut, whoever computes which chunk,
- * and after a crash.
+ * Generates reproducible lazy arrays of random numbers.
  *
- * <p>Each array that is made has a stream of its own; the same calls in the same order give the same arrays. For use by
- * one thread.
+ * <p>Each element depends only on the seed, the number of arrays generated earlier, and the element's index. Chunking,
+ * task placement and crashes therefore do not affect the values. The same calls in the same order produce the same
+ * arrays. A generator is not thread-safe.
+ *
+ * <pre>{@code
+ * Randoms random = Randoms.seeded(42);
+ * Chunked noisy = random.uniform(1000, 1000).plus(random.normal(1000, 1000));
+ * }</pre>
  */
 public final class Randoms {
 
@@ -23,7 +27,7 @@ public final class Randoms {
         this.seed = seed;
     }
 
-    /** Streams of this seed. */
+    /** Creates a generator with the given seed. */
     public static Randoms seeded(long seed) {
         return new Randoms(seed);
     }
@@ -41,12 +45,12 @@ public final class Randoms {
         return Chunked.of(ElementwiseNode.random(op, DType.DOUBLE, chunks, x, y, key()));
     }
 
-    /** Normal, of mean 0 and standard deviation 1. */
+    /** Returns normally distributed doubles with mean 0 and standard deviation 1. */
     public Chunked normal(long... shape) {
         return normal(auto(shape), 0, 1);
     }
 
-    /** Normal. */
+    /** Returns normally distributed doubles with the given mean and non-negative standard deviation. */
     public Chunked normal(Chunks chunks, double mean, double deviation) {
         if (!(deviation >= 0)) {
             throw new IllegalArgumentException("the standard deviation is " + deviation + "; give 0 or more");
@@ -54,17 +58,17 @@ public final class Randoms {
         return doubles(Op.NORMAL, chunks, mean, deviation);
     }
 
-    /** Evenly spread from 0 to below 1. */
+    /** Returns uniformly distributed doubles from 0 (inclusive) to 1 (exclusive). */
     public Chunked uniform(long... shape) {
         return uniform(auto(shape), 0, 1);
     }
 
-    /** Evenly spread from one number to below another. */
+    /** Returns uniformly distributed doubles from {@code low} (inclusive) to {@code high} (exclusive). */
     public Chunked uniform(Chunks chunks, double low, double high) {
         return doubles(Op.UNIFORM, chunks, low, high);
     }
 
-    /** Exponential, of this mean. */
+    /** Returns exponentially distributed doubles with the given non-negative mean. */
     public Chunked exponential(Chunks chunks, double mean) {
         if (!(mean >= 0)) {
             throw new IllegalArgumentException("the mean is " + mean + "; give 0 or more");
@@ -72,12 +76,18 @@ public final class Randoms {
         return doubles(Op.EXPONENTIAL, chunks, mean, 0);
     }
 
-    /** Log-normal: e to the power of normal numbers. */
+    /**
+     * Returns log-normally distributed doubles. The mean and standard deviation describe the underlying normal
+     * distribution.
+     */
     public Chunked lognormal(Chunks chunks, double mean, double deviation) {
         return normal(chunks, mean, deviation).exp();
     }
 
-    /** Whole numbers from one to below another, each equally often; within 2^53 of 0. */
+    /**
+     * Returns uniformly distributed longs from {@code low} (inclusive) to {@code high} (exclusive). Neither bound may
+     * exceed 2^53 in magnitude.
+     */
     public Chunked integers(Chunks chunks, long low, long high) {
         if (low >= high || Math.abs(low) > 1L << 53 || Math.abs(high) > 1L << 53) {
             throw new IllegalArgumentException(
@@ -86,7 +96,7 @@ public final class Randoms {
         return Chunked.of(ElementwiseNode.random(Op.INTEGERS, DType.LONG, chunks, (double) low, (double) high, key()));
     }
 
-    /** True with this probability. */
+    /** Returns booleans that are each true with the given probability. */
     public Chunked bernoulli(Chunks chunks, double probability) {
         return Chunked.of(
                 Expressions.cast(uniform(chunks, 0, 1).less(probability).node(), DType.BOOLEAN));

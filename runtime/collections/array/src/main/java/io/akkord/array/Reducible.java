@@ -8,48 +8,50 @@ import io.akkord.array.kernel.Reduction;
 import io.akkord.array.tile.Op;
 
 /**
- * Reductions over any axes, or over all if none is given; negative axes count from the back. Each is a tree: a state of each
- * chunk, made in the pass that computes the chunk, and merged in a fixed order, so results do not depend on who computes
- * what. {@code keep} variants leave reduced axes in place with length 1.
+ * Provides lazy reductions over the given axes, or over all axes if none is given. Negative axes count from the end.
+ *
+ * <p>Each chunk is reduced in the pass that computes it, and partial results are merged in a fixed order. Results
+ * therefore do not depend on task placement. Methods that end in {@code Keep} retain the reduced axes with length 1,
+ * like NumPy's {@code keepdims=True}.
  */
 public sealed interface Reducible extends ArrayOperand permits Chunked {
 
-    /** Sum; of whole numbers and booleans as long. */
+    /** Returns the sum over the given axes. Integers and booleans are summed as longs. */
     default Chunked sum(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.SUM, axes), axes));
     }
 
-    /** As {@link #sum}; reduced axes stay, with length 1. */
+    /** Returns the {@link #sum}, retaining the reduced axes with length 1. */
     default Chunked sumKeep(int... axes) {
         return Chunked.of(kept(Reduction.SUM, axes));
     }
 
-    /** Product; of whole numbers and booleans as long. */
+    /** Returns the product over the given axes. Integers and booleans are multiplied as longs. */
     default Chunked prod(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.PROD, axes), axes));
     }
 
-    /** Least element; NaN if there is one. */
+    /** Returns the minimum over the given axes, propagating NaN. */
     default Chunked min(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.MIN, axes), axes));
     }
 
-    /** Greatest element; NaN if there is one. */
+    /** Returns the maximum over the given axes, propagating NaN. */
     default Chunked max(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.MAX, axes), axes));
     }
 
-    /** As {@link #max}; reduced axes stay, with length 1. */
+    /** Returns the {@linkplain #max maximum}, retaining the reduced axes with length 1. */
     default Chunked maxKeep(int... axes) {
         return Chunked.of(kept(Reduction.MAX, axes));
     }
 
-    /** Mean. */
+    /** Returns the arithmetic mean over the given axes. */
     default Chunked mean(int... axes) {
         return Chunked.of(squeezed(meanKeep(axes).node(), axes));
     }
 
-    /** As {@link #mean}; reduced axes stay, with length 1. */
+    /** Returns the {@link #mean}, retaining the reduced axes with length 1. */
     default Chunked meanKeep(int... axes) {
         DType type = node().dtype().floating();
         // A sum of longs may wrap around where their mean does not.
@@ -59,12 +61,12 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return sum.astype(type.wide()).dividedBy((double) reducedCount(axes)).astype(type);
     }
 
-    /** Variance: the mean of squared distances from the mean. */
+    /** Returns the population variance over the given axes. */
     default Chunked var(int... axes) {
         return variance(0, axes);
     }
 
-    /** Variance with a divisor that is so much less than the number of elements. */
+    /** Returns the variance with the divisor {@code n - ddof}, where {@code n} is the number of reduced elements. */
     default Chunked variance(double ddof, int... axes) {
         DType type = node().dtype().floating();
         if (type == DType.COMPLEX) {
@@ -74,55 +76,55 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return Chunked.of(squeezed(Reducing.reduce(node(), Reduction.MOMENTS, chosen(axes), type, ddof), axes));
     }
 
-    /** Standard deviation. */
+    /** Returns the population standard deviation over the given axes. */
     default Chunked std(int... axes) {
         return var(axes).sqrt();
     }
 
-    /** Whether any element is not zero. */
+    /** Returns a boolean array that indicates whether any element along the given axes is nonzero. */
     default Chunked any(int... axes) {
         Node truth = Expressions.cast(node(), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.SUM, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
-    /** Whether all elements are not zero. */
+    /** Returns a boolean array that indicates whether all elements along the given axes are nonzero. */
     default Chunked all(int... axes) {
         Node truth = Expressions.cast(node(), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.PROD, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
-    /** Number of elements that are not zero. */
+    /** Returns the number of nonzero elements along the given axes. */
     default Chunked countNonzero(int... axes) {
         return Chunked.of(Expressions.cast(node(), DType.BOOLEAN)).sum(axes);
     }
 
-    /** Index of the first least element: along an axis, or through the whole array if none is given. */
+    /** Returns the index of the first minimum along one axis, or in the flattened array if no axis is given. */
     default Chunked argmin(int... axis) {
         return extremum(Reduction.ARGMIN, axis);
     }
 
-    /** Index of the first greatest element: along an axis, or through the whole array if none is given. */
+    /** Returns the index of the first maximum along one axis, or in the flattened array if no axis is given. */
     default Chunked argmax(int... axis) {
         return extremum(Reduction.ARGMAX, axis);
     }
 
-    /** Square root of the sum of squares. */
+    /** Returns the Euclidean norm over the given axes. */
     default Chunked norm(int... axes) {
         Chunked self = Chunked.of(Expressions.cast(node(), node().dtype().floating()));
         return self.abs().square().sum(axes).sqrt();
     }
 
-    /** As {@link #sum}, without NaNs. */
+    /** Returns the sum over the given axes, ignoring NaN. */
     default Chunked nansum(int... axes) {
         return Chunked.of(withoutNaN(0)).sum(axes);
     }
 
-    /** As {@link #prod}, without NaNs. */
+    /** Returns the product over the given axes, ignoring NaN. */
     default Chunked nanprod(int... axes) {
         return Chunked.of(withoutNaN(1)).prod(axes);
     }
 
-    /** As {@link #mean}, without NaNs. */
+    /** Returns the mean over the given axes, ignoring NaN. */
     default Chunked nanmean(int... axes) {
         if (node().dtype().isWhole()) {
             return mean(axes);
@@ -130,7 +132,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return nansum(axes).dividedBy(numbers().sum(axes).astype(node().dtype().floating()));
     }
 
-    /** As {@link #min}, without NaNs; NaN where there is nothing else. */
+    /** Returns the minimum over the given axes, ignoring NaN unless all reduced elements are NaN. */
     default Chunked nanmin(int... axes) {
         if (node().dtype().isWhole()) {
             return min(axes);
@@ -140,7 +142,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .where(Chunked.of(withoutNaN(Double.POSITIVE_INFINITY)).min(axes), Double.NaN);
     }
 
-    /** As {@link #max}, without NaNs; NaN where there is nothing else. */
+    /** Returns the maximum over the given axes, ignoring NaN unless all reduced elements are NaN. */
     default Chunked nanmax(int... axes) {
         if (node().dtype().isWhole()) {
             return max(axes);
@@ -150,7 +152,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .where(Chunked.of(withoutNaN(Double.NEGATIVE_INFINITY)).max(axes), Double.NaN);
     }
 
-    /** As {@link #var}, without NaNs. */
+    /** Returns the population variance over the given axes, ignoring NaN. */
     default Chunked nanvar(int... axes) {
         if (node().dtype().isWhole()) {
             return var(axes);
@@ -165,7 +167,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .astype(node().dtype() == DType.FLOAT ? DType.FLOAT : DType.DOUBLE);
     }
 
-    /** As {@link #std}, without NaNs. */
+    /** Returns the population standard deviation over the given axes, ignoring NaN. */
     default Chunked nanstd(int... axes) {
         return nanvar(axes).sqrt();
     }

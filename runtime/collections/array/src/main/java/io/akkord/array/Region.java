@@ -3,15 +3,15 @@ package io.akkord.array;
 import java.util.Arrays;
 
 /**
- * What part of an array a chunk is.
+ * Describes the part of an array that one chunk covers.
  *
- * @param from where it begins along each axis
- * @param shape its lengths
- * @param whole lengths of the whole array
+ * @param from the index of the chunk's first element along each axis
+ * @param shape the shape of the chunk
+ * @param whole the shape of the entire array
  */
 public record Region(long[] from, int[] shape, long[] whole) {
 
-    /** Where an element of the chunk lies in the whole array along an axis. */
+    /** Converts an index within the chunk to an index within the entire array, along one axis. */
     public long index(int axis, int place) {
         return from[axis] + place;
     }

@@ -5,10 +5,13 @@ import io.akkord.array.expr.Reshaping;
 import io.akkord.array.expr.TransposeNode;
 import java.util.Arrays;
 
-/** Arrays in other shapes. */
+/** Provides lazy operations that change the shape or the axis order of an array. */
 public sealed interface Shapeable extends ArrayOperand permits Chunked {
 
-    /** Axes in the opposite order, or in this one: axis i of the result is the given i-th. */
+    /**
+     * Returns this array with permuted axes, so that axis {@code i} of the result is {@code axes[i]}. Without
+     * arguments, the axis order is reversed.
+     */
     default Chunked transpose(int... axes) {
         int rank = node().chunks().rank();
         int[] permutation = new int[rank];
@@ -29,7 +32,7 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return Chunked.of(same ? node() : new TransposeNode(node(), permutation));
     }
 
-    /** Two axes exchanged. */
+    /** Returns this array with two axes exchanged. */
     default Chunked swapAxes(int a, int b) {
         int rank = node().chunks().rank();
         int[] axes = new int[rank];
@@ -39,7 +42,10 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return transpose(axes);
     }
 
-    /** The same elements in C order in another shape; one length may be -1, which is then what is left. */
+    /**
+     * Returns the same elements in another shape, preserving row-major order. One length may be -1, in which case it is
+     * inferred.
+     */
     default Chunked reshape(long... shape) {
         long[] full = shape.clone();
         int unknown = -1;
@@ -65,18 +71,21 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return Chunked.of(Reshaping.reshape(node(), full));
     }
 
-    /** All elements along one axis. */
+    /** Returns all elements as a one-dimensional array in row-major order. */
     default Chunked flatten() {
         return reshape(-1);
     }
 
-    /** With one axis of length 1 more, at this place. */
+    /** Returns this array with a new axis of length 1 at the given position. */
     default Chunked expandDims(int axis) {
         return Chunked.of(
                 Joining.expand(node(), Shapes.axis(axis, node().chunks().rank() + 1)));
     }
 
-    /** Without axes of length 1: these, or all of them. */
+    /**
+     * Returns this array without the given axes, which must have length 1. Without arguments, all axes of length 1 are
+     * removed.
+     */
     default Chunked squeeze(int... axes) {
         int rank = node().chunks().rank();
         boolean[] dropped = new boolean[rank];
@@ -89,7 +98,7 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return Chunked.of(Joining.squeeze(node(), dropped));
     }
 
-    /** Stretched to a shape by NumPy's rules. */
+    /** Returns this array broadcast to the given shape by NumPy's rules. */
     default Chunked broadcastTo(long... shape) {
         return Create.broadcast(Chunked.of(node()), shape);
     }

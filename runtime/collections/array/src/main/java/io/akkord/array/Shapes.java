@@ -3,12 +3,16 @@ package io.akkord.array;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Shapes: their sizes, their texts in NumPy's form, and NumPy's broadcasting. */
+/** Provides utilities for array shapes, including NumPy's notation and broadcasting rules. */
 public final class Shapes {
 
     private Shapes() {}
 
-    /** Number of elements. */
+    /**
+     * Returns the number of elements in an array of the given shape.
+     *
+     * @throws IllegalArgumentException if a length is negative
+     */
     public static long size(int... shape) {
         long size = 1;
         for (int length : shape) {
@@ -18,7 +22,11 @@ public final class Shapes {
         return size;
     }
 
-    /** Number of elements. */
+    /**
+     * Returns the number of elements in an array of the given shape.
+     *
+     * @throws IllegalArgumentException if a length is negative
+     */
     public static long size(long... shape) {
         long size = 1;
         for (long length : shape) {
@@ -34,23 +42,23 @@ public final class Shapes {
         }
     }
 
-    /** As NumPy writes it: {@code (3, 4)}, {@code (3,)}, {@code ()}. */
+    /** Formats a shape as NumPy does, such as {@code (3, 4)}, {@code (3,)} or {@code ()}. */
     public static String text(long... shape) {
         String inner = Arrays.stream(shape).mapToObj(Long::toString).collect(Collectors.joining(", "));
         return shape.length == 1 ? "(" + inner + ",)" : "(" + inner + ")";
     }
 
-    /** As NumPy writes it. */
+    /** Formats a shape as NumPy does, such as {@code (3, 4)}, {@code (3,)} or {@code ()}. */
     public static String text(int... shape) {
         return text(toLongs(shape));
     }
 
-    /** The same lengths as longs. */
+    /** Converts the lengths of a shape to longs. */
     public static long[] toLongs(int... shape) {
         return Arrays.stream(shape).asLongStream().toArray();
     }
 
-    /** How far apart, in elements, neighbours along each axis lie in C order. */
+    /** Returns the row-major stride of each axis, measured in elements. */
     public static long[] strides(long... shape) {
         long[] strides = new long[shape.length];
         long step = 1;
@@ -61,15 +69,16 @@ public final class Shapes {
         return strides;
     }
 
-    /** As {@link #strides(long...)}, for one block. */
+    /** Returns the row-major stride of each axis, measured in elements. */
     public static int[] strides(int... shape) {
         return Arrays.stream(strides(toLongs(shape))).mapToInt(Math::toIntExact).toArray();
     }
 
     /**
-     * The common shape of both: aligned at the last axis, axes of length 1 stretched.
+     * Returns the shape to which two shapes broadcast. The shapes are aligned at their last axis, and axes of length 1
+     * are expanded.
      *
-     * @throws IllegalArgumentException naming both shapes if they do not fit
+     * @throws IllegalArgumentException if the shapes are incompatible
      */
     public static long[] broadcast(long[] a, long[] b) {
         long[] shape = new long[Math.max(a.length, b.length)];
@@ -86,9 +95,9 @@ public final class Shapes {
     }
 
     /**
-     * The axis counted from the front; a negative one counts from the back.
+     * Converts an axis to a non-negative index, counting a negative axis from the end.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if the axis does not exist
      */
     public static int axis(int axis, int rank) {
         if (axis < -rank || axis >= rank) {
@@ -98,9 +107,9 @@ public final class Shapes {
     }
 
     /**
-     * Whether each axis is among the given ones; none given means all.
+     * Returns one flag per axis that indicates whether the axis is selected. An empty selection selects all axes.
      *
-     * @throws IllegalArgumentException if one does not exist or is given twice
+     * @throws IllegalArgumentException if an axis does not exist or is listed twice
      */
     public static boolean[] axes(int[] axes, int rank) {
         boolean[] chosen = new boolean[rank];

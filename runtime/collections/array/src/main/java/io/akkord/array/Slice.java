@@ -3,15 +3,20 @@ package io.akkord.array;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which elements of an axis are taken, as Python writes it: {@code from:to:step}. Negative places count from the back,
- * places beyond the ends are cut to them, a negative step goes backwards.
+ * Selects elements along an axis, like Python's {@code from:to:step}. Negative indices count from the end, out-of-range
+ * indices are clamped, and a negative step selects in reverse.
  *
- * @param from the first; null for the end at which the step begins
- * @param to the first that is not taken; null for the other end
- * @param step from one to the next, not 0
+ * @param from the first index, or null to start at the first element in the step's direction
+ * @param to the exclusive end index, or null to continue to the last element in the step's direction
+ * @param step the nonzero distance between selected indices
  */
 public record Slice(@Nullable Long from, @Nullable Long to, int step) {
 
+    /**
+     * Creates a slice.
+     *
+     * @throws IllegalArgumentException if the step is 0
+     */
     public Slice {
         if (step == 0) {
             throw new IllegalArgumentException("slice step cannot be zero");
@@ -19,47 +24,48 @@ public record Slice(@Nullable Long from, @Nullable Long to, int step) {
     }
 
     /**
-     * A slice over an axis of some length.
+     * Describes a slice that has been resolved against an axis of known length.
      *
-     * @param from the first element
-     * @param count number of elements
+     * @param from the first selected index
+     * @param count the number of selected elements
+     * @param step the distance between selected indices
      */
     public record Range(long from, long count, int step) {}
 
-    /** All elements. */
+    /** Returns a slice that selects an entire axis. */
     public static Slice all() {
         return new Slice(null, null, 1);
     }
 
-    /** Those from one place to before another. */
+    /** Returns the slice {@code from:to}, which excludes the index {@code to}. */
     public static Slice of(long from, long to) {
         return new Slice(from, to, 1);
     }
 
-    /** Those from one place to before another, by steps. */
+    /** Returns the slice {@code from:to:step}, which excludes the index {@code to}. */
     public static Slice of(long from, long to, int step) {
         return new Slice(from, to, step);
     }
 
-    /** Those from this place on. */
+    /** Returns a slice from the given index to the end of the axis. */
     public static Slice from(long from) {
         return new Slice(from, null, 1);
     }
 
-    /** Those before this place. */
+    /** Returns a slice of all elements before the given index. */
     public static Slice to(long to) {
         return new Slice(null, to, 1);
     }
 
-    /** All by steps; backwards from the last with a negative one. */
+    /** Returns the slice {@code ::step}. A negative step starts at the last element. */
     public static Slice step(int step) {
         return new Slice(null, null, step);
     }
 
     /**
-     * Reads Python's form, such as {@code 1:-1}, {@code ::-2} or {@code :}.
+     * Parses Python slice syntax, such as {@code 1:-1}, {@code ::-2} or {@code :}.
      *
-     * @throws IllegalArgumentException if it has another form
+     * @throws IllegalArgumentException if the string is not a valid slice
      */
     public static Slice parse(String text) {
         String[] parts = text.strip().split(":", -1);
@@ -83,7 +89,7 @@ public record Slice(@Nullable Long from, @Nullable Long to, int step) {
         return text.isBlank() ? null : Long.valueOf(text.strip());
     }
 
-    /** Over an axis of this length. */
+    /** Resolves this slice against an axis of the given length. */
     public Range over(long length) {
         long first = step > 0 ? bound(from, length, 0, length, 0) : bound(from, length, -1, length - 1, length - 1);
         long end = step > 0 ? bound(to, length, 0, length, length) : bound(to, length, -1, length - 1, -1);

@@ -8,15 +8,15 @@ import io.akkord.array.expr.OrderStatistics;
 import io.akkord.array.kernel.Reduction;
 import java.util.Arrays;
 
-/** Cumulative sums, order, counts and correlations. */
+/** Provides lazy cumulative operations, sorting, percentiles, histograms and correlations. */
 public sealed interface Statistics extends ArrayOperand permits Chunked {
 
-    /** Sums up to each element along an axis. */
+    /** Returns the cumulative sum along an axis. */
     default Chunked cumsum(int axis) {
         return Chunked.of(Cumulating.cumulate(node(), Reduction.SUM, along(axis)));
     }
 
-    /** Products up to each element along an axis. */
+    /** Returns the cumulative product along an axis. */
     default Chunked cumprod(int axis) {
         return Chunked.of(Cumulating.cumulate(node(), Reduction.PROD, along(axis)));
     }
@@ -25,7 +25,10 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return Shapes.axis(axis, node().chunks().rank());
     }
 
-    /** Differences of neighbours along an axis; of booleans, whether they differ. */
+    /**
+     * Returns the differences between adjacent elements along an axis. For booleans, the result indicates whether
+     * adjacent elements differ.
+     */
     default Chunked diff(int axis) {
         Slice[] slices = new Slice[along(axis) + 1];
         Arrays.fill(slices, Slice.all());
@@ -38,12 +41,15 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return node().dtype() == DType.BOOLEAN ? after.xor(before) : after.minus(before);
     }
 
-    /** In order along an axis, which becomes one chunk; NaNs last. */
+    /** Returns this array sorted in ascending order along an axis, with NaN last. The axis is merged into one chunk. */
     default Chunked sort(int axis) {
         return Chunked.of(OrderStatistics.sort(node(), along(axis)));
     }
 
-    /** The k greatest along an axis, the greatest first; the k least, the least first, if k is negative. */
+    /**
+     * Returns the {@code k} largest elements along an axis in descending order. A negative {@code k} selects the
+     * smallest elements in ascending order.
+     */
     default Chunked topk(int k, int axis) {
         long length = node().chunks().length(along(axis));
         if (k == 0 || Math.abs((long) k) > length) {
@@ -53,8 +59,12 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     }
 
     /**
-     * Percentiles of all elements, between neighbours by their distance. Exact up to 65,536 elements; beyond, ranks are off by
-     * at most one part in about 65,536 for each level of a tree of fan-in 16.
+     * Returns linearly interpolated percentiles of all elements.
+     *
+     * <p>The result is exact for up to 65,536 elements. Larger arrays are summarized in a tree with a fan-in of 16, and
+     * each level adds a rank error of at most about 1 in 65,536.
+     *
+     * @param percents the percentiles to compute, from 0 to 100
      */
     default Chunked percentile(double... percents) {
         requirePercents(percents);
@@ -62,8 +72,10 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     }
 
     /**
-     * Percentiles along an axis, exact, as doubles; the axis becomes one chunk and is dropped, the percentiles are the first
-     * axis.
+     * Returns exact percentiles along an axis as doubles. The axis is merged into one chunk and removed, and the
+     * percentiles form the first axis of the result.
+     *
+     * @param percents the percentiles to compute, from 0 to 100
      */
     default Chunked percentileAlong(int axis, double... percents) {
         requirePercents(percents);
@@ -79,7 +91,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         }
     }
 
-    /** The median along an axis, exact; the axis becomes one chunk. */
+    /** Returns the exact median along an axis, which is first merged into one chunk. */
     default Chunked median(int axis) {
         boolean[] first = new boolean[node().chunks().rank()];
         first[0] = true;
@@ -87,7 +99,9 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
                 .astype(node().dtype().floating());
     }
 
-    /** Numbers of elements between neighbouring edges; the last interval has its upper edge too. */
+    /**
+     * Returns the number of elements in each bin between ascending edges. Only the last bin includes its upper edge.
+     */
     default Chunked histogram(double... edges) {
         for (int i = 1; i < edges.length; i++) {
             if (!(edges[i - 1] <= edges[i])) {
@@ -100,7 +114,9 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return Chunked.of(OrderStatistics.histogram(node(), edges));
     }
 
-    /** As above, with so many intervals of one width. */
+    /**
+     * Returns the number of elements in each of {@code bins} equally wide bins between {@code low} and {@code high}.
+     */
     default Chunked histogram(int bins, double low, double high) {
         if (bins < 1 || !(low < high)) {
             throw new IllegalArgumentException("a histogram of " + bins + " bins from " + low + " to " + high
@@ -111,7 +127,10 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return histogram(edges);
     }
 
-    /** How often each whole number from 0 to below this one stands in the array; others fail the task that meets them. */
+    /**
+     * Returns how often each integer from 0 to {@code length - 1} occurs. A value outside that range fails the task
+     * that encounters it.
+     */
     default Chunked bincount(int length) {
         if (!node().dtype().isWhole()) {
             throw new IllegalArgumentException("bincount is of whole numbers, not of " + node().dtype());
@@ -119,14 +138,14 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return Chunked.of(OrderStatistics.bins(node(), length));
     }
 
-    /** The covariances of the columns of a matrix. */
+    /** Returns the sample covariance matrix, treating each column as a variable and each row as an observation. */
     default Chunked covariance() {
         Chunked self = Chunked.of(node()).astype(DType.DOUBLE);
         Chunked centred = self.minus(self.mean(0));
         return Products.matmul(centred.transpose(), centred).dividedBy((double) (self.shape()[0] - 1));
     }
 
-    /** The correlations of the columns of a matrix. */
+    /** Returns the Pearson correlation matrix, treating each column as a variable and each row as an observation. */
     default Chunked correlation() {
         Chunked covariance = covariance();
         Chunked deviations = Linear.diagonal(covariance).sqrt();

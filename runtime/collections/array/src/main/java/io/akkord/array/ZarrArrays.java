@@ -14,25 +14,32 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Zarr arrays in directories, of versions 2 and 3 of the format: as zarr-python saves them, compressed by blosc, zstd,
- * lz4, gzip or zlib, transposed, and in shards; written uncompressed. A stored chunk is a chunk here; of a shard above
- * {@link Chunks#AUTO_BYTES} several are made. A directory must have the same path on all workers; a URL such as
- * {@code s3://bucket/array} must be among their {@code akkord.files.allow}.
+ * Reads and writes arrays in versions 2 and 3 of the Zarr format.
+ *
+ * <p>The reader supports transposed and sharded arrays and blosc, zstd, lz4, gzip and zlib compression. Each stored
+ * chunk becomes one chunk, except that shards above {@link Chunks#AUTO_BYTES} are divided. Arrays are written
+ * uncompressed. A path or URL must identify the same directory on all workers and be permitted by their
+ * {@code akkord.files.allow} setting.
+ *
+ * <pre>{@code
+ * Chunked temperature = ZarrArrays.open("temperature.zarr");
+ * akkord.compute(ZarrArrays.save(temperature.mean(0), "mean.zarr", 3));
+ * }</pre>
  */
 public final class ZarrArrays {
 
     private ZarrArrays() {}
 
     /**
-     * The array of a directory; only its metadata is read here.
+     * Opens a Zarr directory as a lazy array, reading only its metadata.
      *
-     * @throws IllegalArgumentException if there is none, or it uses what is not read here
+     * @throws IllegalArgumentException if the directory contains no array or uses an unsupported feature
      */
     public static Chunked open(Path directory) {
         return open(ArrayFile.of(directory));
     }
 
-    /** As {@link #open(Path)}, of a URL or a path. */
+    /** Opens a Zarr array by path or URL, like {@link #open(Path)}. */
     public static Chunked open(String url) {
         return open(ArrayFile.of(url));
     }
@@ -51,18 +58,20 @@ public final class ZarrArrays {
     }
 
     /**
-     * A task that writes the array and gives the directory. Chunks become regular: all as long as the first along each
-     * axis. Writing is an effect that may be repeated. An array that is in the directory is gone as soon as saving
-     * begins, and the new one is there when all its chunks are.
+     * Returns a task that writes an array in Zarr format and returns the directory. The array is rechunked to the shape
+     * of its first chunk.
      *
-     * @param version 2 or 3
-     * @throws IllegalArgumentException if the array is read from this directory
+     * <p>The writes are idempotent effects. An existing array in the directory is removed as soon as saving starts, and
+     * the new array becomes visible after all its chunks are written.
+     *
+     * @param version the Zarr format version, 2 or 3
+     * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      */
     public static Task<String> save(Chunked array, Path directory, int version) {
         return save(array, ArrayFile.of(directory), version);
     }
 
-    /** As {@link #save(Chunked, Path, int)}, to a URL or a path. */
+    /** Returns a task that writes an array to a path or URL, like {@link #save(Chunked, Path, int)}. */
     public static Task<String> save(Chunked array, String url, int version) {
         return save(array, ArrayFile.of(url), version);
     }
@@ -95,7 +104,7 @@ public final class ZarrArrays {
                 .effect();
     }
 
-    /** The operation that ends a save. */
+    /** Completes a save by writing the metadata. This method is public only so that workers can call it. */
     public static String finish(String directory, ZarrMeta meta, int version, List<String> written) {
         return Zarr.writeMeta(directory, meta, version);
     }

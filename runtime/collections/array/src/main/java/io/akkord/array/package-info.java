@@ -1,9 +1,9 @@
 /**
- * Chunked n-dimensional arrays: lazy, cut into chunks that are tasks' results, with NumPy's shapes and rules.
+ * Provides lazy, chunked n-dimensional arrays that follow NumPy's rules for shapes and types. Start with
+ * {@link io.akkord.array.Chunked}.
  *
- * <p>User code imports this package only. An expression is immutable and safe to share; nothing is computed until a
- * session is asked for it. Depends on {@code io.akkord.api} and the JDK, on native BLAS and LAPACK where they load, and
- * on aircompressor for files.
+ * <p>Applications need only this package. Expressions are immutable and thread-safe, and run when a session computes
+ * them. The implementation uses native BLAS and LAPACK where available, and aircompressor for compressed files.
  */
 @NullMarked
 package io.akkord.array;

@@ -17,19 +17,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Images that go through steps, and end as files, samples, segments or features: each image is one task. Nothing is read
- * before a session computes the end. Immutable, safe to share.
+ * Represents a lazy collection of images and a pipeline of processing steps.
+ *
+ * <p>Obtain a bag from {@link Images}, add steps, and choose an output: files, pixels, segments or features. Each image
+ * is processed by one task, and no image is read until a session computes the output. Instances are immutable and
+ * thread-safe.
  *
  * <pre>{@code
  * Task<List<Processed<Saved>>> saved = Images.files("photos")
  *         .onDamage(OnDamage.SKIP)
- *         .with(new ImageStep.Grey(), new ImageStep.Canny(50, 150), new ImageStep.Resize(100, 100, Filter.AREA))
- *         .save(Path.of("out"), "jpg");
+ *         .with(new ImageStep.Grey(), new ImageStep.Resize(100, 100, ImageStep.Filter.AREA))
+ *         .save(Path.of("thumbnails"), "jpg");
+ * akkord.compute("thumbnails", saved);
  * }</pre>
  */
 public final class ImageBag {
 
-    /** Images with more pixels are refused by default: about 300 MB of samples in colour. */
+    /** Specifies the default limit of 100 million pixels per image, which is about 300 MB in color. */
     public static final long MOST_PIXELS = 100_000_000;
 
     private static final int QUALITY = 90;
@@ -53,37 +57,40 @@ public final class ImageBag {
         return new ImageBag(sources, leftOut, other);
     }
 
-    /** How many images there are. */
+    /** Returns the number of images. */
     public int size() {
         return sources.size();
     }
 
-    /** The images' files or names, in order. */
+    /** Returns the file or the assigned name of each image, in order. */
     public List<String> names() {
         return sources.stream().map(ImageSource::name).toList();
     }
 
-    /** The files beside them that were not taken: their names are not those of images that can be read. HEIC is such a one. */
+    /**
+     * Returns the files that were excluded because their names do not indicate a supported image format, such as HEIC
+     * files.
+     */
     public List<String> leftOut() {
         return leftOut;
     }
 
-    /** Further steps, behind those that there are. */
+    /** Returns a copy with the given steps appended to the pipeline. */
     public ImageBag with(ImageStep... steps) {
         List<ImageStep> all = new ArrayList<>(work.steps());
         all.addAll(List.of(steps));
         return with(new Work(all, work.mostPixels(), work.onDamage()));
     }
 
-    /** What happens when an image cannot be read; without this the graph fails. */
+    /** Returns a copy with the given policy for unreadable images. The default is {@link OnDamage#FAIL}. */
     public ImageBag onDamage(OnDamage onDamage) {
         return with(new Work(work.steps(), work.mostPixels(), onDamage));
     }
 
     /**
-     * Refuses images with more pixels by their headers, before anything is unpacked.
+     * Returns a copy that rejects larger images based on their headers, before decoding them.
      *
-     * @param mostPixels 1 or more; {@link #MOST_PIXELS} without this
+     * @param mostPixels the positive pixel limit, which defaults to {@link #MOST_PIXELS}
      */
     public ImageBag mostPixels(long mostPixels) {
         if (mostPixels < 1) {
@@ -92,29 +99,36 @@ public final class ImageBag {
         return with(new Work(work.steps(), mostPixels, work.onDamage()));
     }
 
-    /** Writes each image into a folder, with quality 90 where the format loses detail; see {@link #save(Path, String, int)}. */
+    /**
+     * Returns a task that saves every image like {@link #save(Path, String, int)}, with a quality of 90 for lossy
+     * formats.
+     */
     public Task<List<Processed<Saved>>> save(Path folder, String ending) {
         return save(folder, ending, QUALITY);
     }
 
     /**
-     * Writes each image into a folder under its own name. Readers see the old file or the whole new one; once a task is
-     * recorded, its file is on the disk.
+     * Returns a lazy task that processes every image and writes it to a directory under its own name.
      *
-     * @param folder on the workers; made if it is missing. No image that is read may be written over
-     * @param ending {@code png}, {@code jpg}, {@code tiff}, {@code bmp} or {@code webp}: the format
-     * @param quality of JPEG and WebP, 1 to 100
+     * <p>Files are replaced atomically, so readers see either the old file or the complete new file. Once an image's
+     * task is recorded in the journal, its file is durable.
+     *
+     * @param folder the output directory on the workers, which is created if necessary
+     * @param ending the file extension that selects the format: {@code png}, {@code jpg}, {@code jpeg}, {@code tif},
+     *     {@code tiff}, {@code bmp} or {@code webp}
+     * @param quality the JPEG or WebP quality, from 1 to 100
+     * @throws IllegalArgumentException if the format or quality is invalid, or an input image would be overwritten
      */
     public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
         return save(folder.toAbsolutePath().toString(), ending, quality);
     }
 
-    /** As {@link #save(Path, String)}, into a folder by URL or path. */
+    /** Returns a task that saves every image to a path or URL, like {@link #save(Path, String)}. */
     public Task<List<Processed<Saved>>> save(String folder, String ending) {
         return save(folder, ending, QUALITY);
     }
 
-    /** As {@link #save(Path, String, int)}, into a folder by URL or path. */
+    /** Returns a task that saves every image to a path or URL, like {@link #save(Path, String, int)}. */
     public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
         if (!ENDINGS.contains(ending)) {
             throw new IllegalArgumentException("the ending is \"" + ending + "\"; use one of " + sorted());
@@ -149,7 +163,7 @@ public final class ImageBag {
         return ENDINGS.stream().sorted().toList();
     }
 
-    /** The samples of each image. */
+    /** Returns a task that collects the pixels of all processed images in memory. */
     public Task<List<Processed<Raster>>> rasters() {
         return Task.gather(rasterTasks().toList());
     }
@@ -162,17 +176,20 @@ public final class ImageBag {
                 .orElseGet(() -> Task.call(ofFile, work, source.name())));
     }
 
-    /** The segments of each image. */
+    /** Returns a task that segments each processed image with the given algorithm. */
     public Task<List<Processed<Segments>>> segment(Segmentation way) {
         return each(ImageTasks::segmentFile, ImageTasks::segment, way);
     }
 
-    /** Each image described by numbers. */
+    /** Returns a task that computes a feature vector for each processed image. */
     public Task<List<Processed<float[]>>> describe(Feature feature) {
         return each(ImageTasks::describeFile, ImageTasks::describe, feature);
     }
 
-    /** At most so many key points of each image; needs OpenCV on the workers. */
+    /**
+     * Returns a task that detects up to {@code most} ORB key points in each processed image. The workers must be able
+     * to load OpenCV.
+     */
     public Task<List<Processed<KeyPoints>>> keyPoints(int most) {
         if (most < 1) {
             throw new IllegalArgumentException("the number of key points is " + most + "; use 1 or more");

@@ -21,47 +21,60 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** What runs on workers, one call an image: public, since workers allow and call it by name. Users have {@link ImageBag}. */
+/**
+ * Contains the operations that process one image each. This class is public only so that workers can call it;
+ * applications use {@link ImageBag}.
+ */
 public final class ImageTasks {
 
     private ImageTasks() {}
 
+    /** Reads an image file, applies the pipeline, and saves the result. */
     public static Processed<Saved> saveFile(Work work, String file, String target, int quality) {
         return onFile(work, file, picture -> save(picture, target, quality));
     }
 
+    /** Applies the pipeline to an in-memory image and saves the result. */
     public static Processed<Saved> saveRaster(Work work, String name, Raster raster, Target target) {
         return onRaster(work, name, raster, picture -> save(picture, target.file(), target.quality()));
     }
 
+    /** Reads an image file, applies the pipeline, and returns the pixels. */
     public static Processed<Raster> rasterOfFile(Work work, String file) {
         return onFile(work, file, Picture::raster);
     }
 
+    /** Applies the pipeline to an in-memory image and returns the pixels. */
     public static Processed<Raster> rasterOf(Work work, String name, Raster raster) {
         return onRaster(work, name, raster, Picture::raster);
     }
 
+    /** Reads an image file, applies the pipeline, and segments the result. */
     public static Processed<Segments> segmentFile(Work work, String file, Segmentation way) {
         return onFile(work, file, picture -> way.of(picture.raster()));
     }
 
+    /** Applies the pipeline to an in-memory image and segments the result. */
     public static Processed<Segments> segment(Work work, String name, Raster raster, Segmentation way) {
         return onRaster(work, name, raster, picture -> way.of(picture.raster()));
     }
 
+    /** Reads an image file, applies the pipeline, and computes a feature vector. */
     public static Processed<float[]> describeFile(Work work, String file, Feature feature) {
         return onFile(work, file, picture -> feature.of(picture.raster()));
     }
 
+    /** Applies the pipeline to an in-memory image and computes a feature vector. */
     public static Processed<float[]> describe(Work work, String name, Raster raster, Feature feature) {
         return onRaster(work, name, raster, picture -> feature.of(picture.raster()));
     }
 
+    /** Reads an image file, applies the pipeline, and detects key points. */
     public static Processed<KeyPoints> keyPointsOfFile(Work work, String file, int most) {
         return onFile(work, file, picture -> OrbFeatures.of(picture, most));
     }
 
+    /** Applies the pipeline to an in-memory image and detects key points. */
     public static Processed<KeyPoints> keyPoints(Work work, String name, Raster raster, int most) {
         return onRaster(work, name, raster, picture -> OrbFeatures.of(picture, most));
     }

@@ -9,18 +9,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where bags of images begin. */
+/**
+ * Creates an {@link ImageBag} from files or task results, and decodes individual images.
+ *
+ * <pre>{@code
+ * ImageBag photos = Images.files("photos", "scans/*.png");
+ * List<Processed<float[]>> histograms = akkord.compute(photos.describe(new Feature.Histogram(16)));
+ * }</pre>
+ */
 public final class Images {
 
     private Images() {}
 
     /**
-     * The images of files, of folders (not of those below them), and of what matches globs such as {@code photos/**}{@code
-     * /*.jpg}: in the order of their names, listed now and on this machine. Workers read them under the same absolute paths.
-     * Each may be a URL, such as {@code s3://bucket/photos}, which must be among the workers' {@code akkord.files.allow}.
-     * Files of a folder that are no images by their names are left out: a warning says so, and {@link ImageBag#leftOut} which.
+     * Returns a bag of the images in the given files, directories and glob patterns. Directories are not searched
+     * recursively, but a pattern can use {@code **}.
      *
-     * @throws io.akkord.image.raster.ImageException if there is no image
+     * <p>The calling program lists the files immediately and sorts the matches of each argument by name. Workers later
+     * read the same absolute paths or URLs, subject to {@code akkord.files.allow}. Files without a supported extension
+     * are excluded with a warning and listed by {@link ImageBag#leftOut}.
+     *
+     * @throws io.akkord.image.raster.ImageException if an argument matches no image
      */
     public static ImageBag files(String... filesFoldersOrGlobs) {
         List<ImageSource> sources = new ArrayList<>();
@@ -34,23 +43,23 @@ public final class Images {
         return new ImageBag(sources, leftOut);
     }
 
-    /** The results of tasks, under names that tell them apart, in the order of the map. */
+    /** Returns a bag of images that tasks produce, named by the map's keys and in its iteration order. */
     public static ImageBag of(Map<String, Task<Raster>> rasters) {
         List<ImageSource> sources = new ArrayList<>();
         rasters.forEach((name, raster) -> sources.add(new ImageSource(name, Optional.of(raster))));
         return new ImageBag(sources, List.of());
     }
 
-    /** Whether a file is called like an image that can be read. */
+    /** Returns whether a file name indicates a supported image format, without reading the file. */
     public static boolean isImage(String file) {
         return ImagePaths.isImage(file);
     }
 
     /**
-     * Decodes one image, here and now.
+     * Decodes one image in the calling thread.
      *
-     * @param name for messages
-     * @throws io.akkord.image.raster.ImageException if it is damaged, or has more than {@link ImageBag#MOST_PIXELS}
+     * @param name the name of the image in error messages
+     * @throws io.akkord.image.raster.ImageException if the image is damaged or exceeds {@link ImageBag#MOST_PIXELS}
      */
     public static Raster decode(String name, byte[] encoded) {
         try (Picture picture = Kernel.best().decode(name, encoded, ImageBag.MOST_PIXELS)) {

@@ -19,17 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Images that are too large for one task, as chunked arrays: rows, columns and, of colour images, red, green and blue along
- * a third axis. Elements are ints from 0 to 255. A task holds a few chunks, however large the image is; what is computed is
- * what the steps give on the whole image.
+ * Processes images that are too large for one task as chunked arrays.
+ *
+ * <p>The axes are rows, columns and, for color images, the RGB channels. Elements are ints from 0 to 255. Each task
+ * holds only a few chunks, and the result equals that of processing the entire image. Workers must allow
+ * {@code io.akkord.image.**} and {@code io.akkord.array.**}.
  *
  * <pre>{@code
  * Chunked scan = LargeImages.open(Path.of("scan.tif"), 2048);
  * Chunked smooth = LargeImages.apply(scan, new ImageStep.Grey(), new ImageStep.Blur(2));
- * session.compute(LargeImages.save(smooth, Path.of("smooth.tif")));
+ * akkord.compute(LargeImages.save(smooth, Path.of("smooth.tif")));
  * }</pre>
- *
- * <p>Workers have to allow {@code io.akkord.image.**} and {@code io.akkord.array.**}.
  */
 public final class LargeImages {
 
@@ -38,17 +38,19 @@ public final class LargeImages {
     private LargeImages() {}
 
     /**
-     * An image of a file, of which each chunk's task reads its part: quickly of a TIFF in tiles or strips, while PNG and JPEG
-     * have to be unpacked from the top each time. It is upright, however the camera was held. Only the header is read here.
+     * Opens an image as a lazy array in its upright orientation, reading only the header.
      *
-     * @param side rows and columns of a chunk
-     * @throws ImageException if it is no image that can be read by its parts
+     * <p>Each chunk's task reads its own region. Tiled and striped TIFF files are efficient, whereas PNG and JPEG files
+     * are decoded from the top for every chunk.
+     *
+     * @param side the height and width of a chunk in pixels
+     * @throws ImageException if the file cannot be read by region
      */
     public static Chunked open(Path file, int side) {
         return open(file.toAbsolutePath().toString(), side);
     }
 
-    /** As {@link #open(Path, int)}, of a URL or a path. */
+    /** Opens an image by path or URL, like {@link #open(Path, int)}. */
     public static Chunked open(String url, int side) {
         UprightFile source = UprightFile.of(
                 Storage.isUrl(url)
@@ -64,12 +66,13 @@ public final class LargeImages {
     }
 
     /**
-     * The steps, one after the other, in one task a chunk: it is given as many pixels around the chunk as the steps reach
-     * together. The steps that can be taken: brightness, contrast, grey, colour spaces, blur, median, sharpen, fixed and
-     * adaptive thresholds. For other places and sizes use the array's slices, flips and transposes.
+     * Returns a lazy array that applies the steps in order to each chunk, with enough overlap for all steps.
      *
-     * @param image rows and columns, and three channels or none
-     * @throws IllegalArgumentException if the array is no image, or a step needs the whole image
+     * <p>The supported steps are brightness, contrast, grayscale, color conversion, blur, median, sharpen, and fixed
+     * and adaptive thresholds. For geometric changes, slice, flip or transpose the array.
+     *
+     * @param image an int array with the shape (rows, columns) or (rows, columns, 3)
+     * @throws IllegalArgumentException if the array is not an image or a step is unsupported
      */
     public static Chunked apply(Chunked image, ImageStep... steps) {
         requireImage(image);
@@ -92,17 +95,22 @@ public final class LargeImages {
     }
 
     /**
-     * A task that writes an image into a TIFF file in tiles and gives the file's absolute path. Tiles are written beside the file
-     * by tasks of their own, and then put together by one that holds a tile at a time; the file is there whole or not at all.
-     * The folder must be the same on all workers. Samples below 0 and above 255 are cut to these.
+     * Returns a task that writes a tiled TIFF file atomically and returns its absolute path. Pixel values are clamped
+     * to the range 0 to 255.
      *
-     * @throws IllegalArgumentException if the array is no image, or larger than a TIFF file can be: 4 GiB
+     * <p>Separate tasks write the tiles next to the file, and a final task assembles them one at a time. All workers
+     * must therefore share the directory.
+     *
+     * @throws IllegalArgumentException if the array is not an image or exceeds the TIFF limit of 4 GiB
      */
     public static Task<String> save(Chunked image, Path file) {
         return save(image, file.toAbsolutePath().toString());
     }
 
-    /** As {@link #save(Chunked, Path)}, to a URL or a path. For a URL the last task needs room for the file in its scratch folder. */
+    /**
+     * Returns a task that writes a TIFF file to a path or URL, like {@link #save(Chunked, Path)}. For a URL, the final
+     * task needs enough scratch space for the entire file.
+     */
     public static Task<String> save(Chunked image, String url) {
         requireImage(image);
         if (image.size() > TiffParts.MOST_BYTES) {

@@ -1,9 +1,9 @@
 package io.akkord.image;
 
-/** What happens to a graph when one of its images cannot be read. */
+/** Selects how a pipeline handles an image that cannot be read. */
 public enum OnDamage {
-    /** The graph fails, naming the image. */
+    /** Fails the graph with an error that identifies the image. */
     FAIL,
-    /** The others go on; the result says which image it was, and why. */
+    /** Continues with the other images and reports the reason in the image's {@link Processed} result. */
     SKIP
 }

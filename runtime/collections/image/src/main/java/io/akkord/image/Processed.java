@@ -3,15 +3,15 @@ package io.akkord.image;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one image.
+ * Holds the outcome of processing one image.
  *
- * @param name file, or the name that was given
- * @param value the result; null if the image is damaged
- * @param damage why there is no result, else empty
+ * @param name the image's file or assigned name
+ * @param value the result, or null if the image was skipped as damaged
+ * @param damage the reason why the image was skipped, or an empty string
  */
 public record Processed<T>(String name, @Nullable T value, String damage) {
 
-    /** Whether the image could not be read. */
+    /** Returns whether the image was skipped because it could not be read. */
     public boolean isDamaged() {
         return value == null;
     }

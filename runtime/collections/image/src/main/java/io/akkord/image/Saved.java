@@ -1,10 +1,10 @@
 package io.akkord.image;
 
 /**
- * A file that was written, durably.
+ * Describes an image file that has been written durably.
  *
- * @param file its absolute path or URL
- * @param bytes its length
- * @param sha256 digest of its bytes, 64 hexadecimal digits
+ * @param file the absolute path or URL
+ * @param bytes the file size in bytes
+ * @param sha256 the SHA-256 hash of the contents, as 64 hexadecimal digits
  */
 public record Saved(String file, long bytes, String sha256) {}

@@ -1,4 +1,9 @@
 package io.akkord.image;
 
-/** A file to write, and the quality of it if the format loses detail. */
+/**
+ * Describes the output file of an image task.
+ *
+ * @param file the absolute path or URL
+ * @param quality the quality for lossy formats, from 1 to 100
+ */
 public record Target(String file, int quality) {}

@@ -23,12 +23,13 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
 /**
- * A TIFF file that is written in parts; public, since workers call it by name. Users have {@link LargeImages#save}.
+ * Describes a TIFF file that is written tile by tile. This record is public only so that workers can call its methods;
+ * applications use {@link LargeImages#save}.
  *
- * @param file absolute path or URL, the same on all workers
- * @param width in pixels
- * @param height in pixels
- * @param channels 1 or 3
+ * @param file the absolute path or URL, which all workers must share
+ * @param width the image width in pixels
+ * @param height the image height in pixels
+ * @param channels 1 for grayscale or 3 for RGB
  */
 public record TiffParts(String file, int width, int height, int channels) {
 
@@ -75,7 +76,7 @@ public record TiffParts(String file, int width, int height, int channels) {
         return (int) sum.getValue();
     }
 
-    /** Writes a tile beside the file and gives the sum of its samples. */
+    /** Writes one tile next to the output file and returns the checksum of its pixels. */
     public static int write(TiffParts parts, int number, Block block) {
         byte[] samples = TileSteps.raster(block).pixels();
         try {
@@ -87,9 +88,9 @@ public record TiffParts(String file, int width, int height, int channels) {
     }
 
     /**
-     * Puts the tiles together and deletes them.
+     * Assembles the TIFF file, deletes the temporary tiles, and returns the file's path or URL.
      *
-     * @param written what {@link #write} gave for each
+     * @param written the checksum that {@link #write} returned for each tile
      */
     public static String join(TiffParts parts, List<Integer> written) {
         Storage storage = FileNames.storage(parts.file);

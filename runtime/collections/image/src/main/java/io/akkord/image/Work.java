@@ -4,14 +4,15 @@ import io.akkord.image.raster.ImageStep;
 import java.util.List;
 
 /**
- * What is done with each image of a bag before its end.
+ * Describes the pipeline that an {@link ImageBag} sends to each image task.
  *
- * @param steps in this order
- * @param mostPixels an image with more is refused by its header
- * @param onDamage what happens when one cannot be read
+ * @param steps the processing steps in order
+ * @param mostPixels the pixel limit, which is checked against the image header
+ * @param onDamage the policy for unreadable images
  */
 public record Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage) {
 
+    /** Creates a pipeline with an immutable copy of the steps. */
     public Work {
         steps = List.copyOf(steps);
     }

@@ -1,10 +1,10 @@
 /**
- * Images: folders of files through pipelines of steps, segments, features. Each image is a task of one graph, so that ten
- * thousand files are journaled, resumed and explained like any other graph.
+ * Processes collections of images with filtering, segmentation and feature extraction. Each image is one task, so a
+ * pipeline is journaled and resumed like any other graph.
  *
- * <p>User code imports this package only. A bag is immutable and safe to share; nothing is read until a session is asked
- * for a result. Depends on {@code io.akkord.api} and the JDK, on OpenCV where it loads, and for large images on
- * {@code io.akkord.array}.
+ * <p>Start with {@link io.akkord.image.Images}, or with {@link io.akkord.image.LargeImages} for images that exceed one
+ * task's memory. Pipelines are lazy, immutable and thread-safe. The implementation uses OpenCV where available and
+ * falls back to Java elsewhere.
  */
 @NullMarked
 package io.akkord.image;

@@ -11,7 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Rows of this program on their way to a dataset. Equal ones make an equal dataset, which stays for a week after its last use. Immutable. */
+/**
+ * Builds a dataset from Java arrays. Obtain a builder from {@link Datasets#of(double[][])}, and finish with
+ * {@code classes}, {@code number} or {@code unlabelled}.
+ *
+ * <p>Equal arrays produce equal datasets, so a named training can resume without a dataset name. The stored rows are
+ * retained for a week after their last use. Instances are immutable and thread-safe.
+ */
 public final class ArrayData {
 
     private final Datasets datasets;
@@ -26,12 +32,16 @@ public final class ArrayData {
         this.weights = weights;
     }
 
-    /** One for each number of a row; without them these are {@code x0}, {@code x1} and so on. */
+    /** Returns a copy with one name for each feature. The default names are {@code x0}, {@code x1} and so on. */
     public ArrayData names(String... features) {
         return new ArrayData(datasets, new Layout(layout.shape(), List.of(features), List.of()), rows, weights);
     }
 
-    /** Of each row, such as channels, height and width. */
+    /**
+     * Returns a copy that interprets each row as an array of the given shape, such as channels, height and width.
+     *
+     * @throws LearnException if the product of the lengths differs from the number of features
+     */
     public ArrayData shape(int... lengths) {
         Layout shaped = new Layout(Layout.ofShape(lengths).shape(), layout.names(), List.of());
         if (shaped.width() != rows.width()) {
@@ -40,30 +50,42 @@ public final class ArrayData {
         return new ArrayData(datasets, shaped, rows, weights);
     }
 
-    /** How much each row counts. Rows with the weight 0 are left out. */
+    /** Returns a copy with one sample weight for each row. Rows with a weight of 0 are dropped. */
     public ArrayData weights(double... each) {
         requireOneEach(each.length, "weights");
         return new ArrayData(datasets, layout, rows, each.clone());
     }
 
-    /** For classification. */
+    /**
+     * Creates a classification dataset with one class name for each row. This method blocks until the rows have been
+     * validated and stored.
+     */
     public Dataset classes(String... labels) {
         requireOneEach(labels.length, "labels");
         return stored(Target.classes("label"), Examples.ofClasses(rows, Arrays.asList(labels)));
     }
 
-    /** For classification; the classes are called as these numbers are written. */
+    /**
+     * Creates a classification dataset with one integer label for each row. The decimal form of each label becomes its
+     * class name. This method blocks until the rows have been validated and stored.
+     */
     public Dataset classes(int... labels) {
         return classes(IntStream.of(labels).mapToObj(Integer::toString).toArray(String[]::new));
     }
 
-    /** For regression. */
+    /**
+     * Creates a regression dataset with one numeric label for each row. This method blocks until the rows have been
+     * validated and stored.
+     */
     public Dataset number(double... labels) {
         requireOneEach(labels.length, "labels");
         return stored(Target.number("label"), Examples.ofNumbers(rows, labels));
     }
 
-    /** For clustering. */
+    /**
+     * Creates a dataset without labels, for clustering. This method blocks until the rows have been validated and
+     * stored.
+     */
     public Dataset unlabelled() {
         return stored(Target.NONE, Examples.unlabelled(rows));
     }

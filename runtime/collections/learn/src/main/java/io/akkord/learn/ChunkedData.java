@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The rows of an array on their way to a dataset. Labels and weights are arrays of one axis, in any chunks. Immutable. */
+/**
+ * Builds a dataset from a chunked array. Labels and weights are one-dimensional arrays with one element per row, and
+ * their chunks need not match the chunks of the features. Instances are immutable and thread-safe.
+ */
 public final class ChunkedData {
 
     private final Datasets datasets;
@@ -32,22 +35,31 @@ public final class ChunkedData {
         this.weights = weights;
     }
 
-    /** How much each row counts. Rows with the weight 0 are left out. */
+    /** Returns a copy with one sample weight for each row. Rows with a weight of 0 are dropped. */
     public ChunkedData weights(Chunked each) {
         return new ChunkedData(datasets, rows, oneEach(each, "weights"));
     }
 
-    /** For classification; the classes are called as these numbers are written. */
+    /**
+     * Creates a classification dataset in which the decimal form of each label becomes its class name. This method
+     * blocks until the rows have been validated and stored.
+     */
     public Dataset classes(Chunked labels) {
         return stored(Target.classes("label"), oneEach(labels, "labels"));
     }
 
-    /** For regression. */
+    /**
+     * Creates a regression dataset with one numeric label for each row. This method blocks until the rows have been
+     * validated and stored.
+     */
     public Dataset number(Chunked labels) {
         return stored(Target.number("label"), oneEach(labels, "labels"));
     }
 
-    /** For clustering. */
+    /**
+     * Creates a dataset without labels, for clustering. This method blocks until the rows have been validated and
+     * stored.
+     */
     public Dataset unlabelled() {
         return stored(Target.NONE, Optional.empty());
     }

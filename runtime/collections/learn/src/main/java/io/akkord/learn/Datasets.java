@@ -28,11 +28,16 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Makes datasets in a session. Immutable. The call that names the label reads, checks and stores the rows, and waits for that; rows that
- * nothing can be learnt from are a {@link LearnException}.
+ * Creates datasets for machine learning from tables, bags, arrays and image directories.
+ *
+ * <p>Each {@code of} method returns a builder. The builder's final call is {@code classes} for classification,
+ * {@code number} for regression, or {@code unlabelled} for clustering. That call blocks while it reads, validates and
+ * stores the rows, and throws a {@link LearnException} if the data is invalid. Instances are immutable and thread-safe.
  *
  * <pre>{@code
- * Dataset wines = Datasets.in(session).of(tables.csv("wine.csv")).classes("cultivar");
+ * Table table = Tables.in(akkord).csv("wine.csv");
+ * Dataset wines = Datasets.in(akkord).named("wines").of(table).classes("cultivar");
+ * Split split = wines.split(0.2, 1);
  * }</pre>
  */
 public final class Datasets {
@@ -47,19 +52,27 @@ public final class Datasets {
         this.partitionBytes = partitionBytes;
     }
 
+    /** Returns a factory that stores its datasets through the given session. */
     public static Datasets in(Session session) {
         return new Datasets(session, Optional.empty(), Slices.USUAL_BYTES);
     }
 
     /**
-     * For one dataset, which the graph of this name holds: a program that was killed, and does the same again, gets an equal one, so its
-     * named trainings go on. If files of a table or images have changed meanwhile, that is an error. Rows of Java arrays need no name.
+     * Returns a copy that stores a single dataset in a graph with the given name.
+     *
+     * <p>A restarted program that uses the same name gets an equal dataset, which allows its named trainings to resume.
+     * Creating the dataset fails if the table files or images have changed since the name was first used. Datasets from
+     * Java arrays do not need a name.
      */
     public Datasets named(String graph) {
         return new Datasets(session, Optional.of(GraphId.of(graph)), partitionBytes);
     }
 
-    /** About so much of a worker's heap takes one partition. Default: 32 MiB. */
+    /**
+     * Returns a copy with the given approximate heap size of one partition. The default is 32 MiB.
+     *
+     * @throws LearnException if {@code bytes} is not positive
+     */
     public Datasets withPartitionBytes(long bytes) {
         if (bytes < 1) {
             throw new LearnException("a partition is to have " + bytes + " bytes; give at least 1");
@@ -67,28 +80,44 @@ public final class Datasets {
         return new Datasets(session, name, bytes);
     }
 
-    /** An array of numbers for each row, with NaN for what is missing. They are copied now. */
+    /**
+     * Starts a dataset from Java arrays, which this method copies immediately.
+     *
+     * @param rows one array of features per row, all of equal length, with NaN for missing values
+     */
     public ArrayData of(double[][] rows) {
         Rows all = Rows.of(rows);
         return new ArrayData(this, Layout.ofShape(all.width()), all, new double[0]);
     }
 
-    /** The first axis counts the rows; the others are the shape of each. */
+    /**
+     * Starts a dataset from a chunked array. The first axis indexes the rows, and the other axes form the shape of a
+     * row.
+     */
     public ChunkedData of(Chunked rows) {
         return new ChunkedData(this, rows, Optional.empty());
     }
 
-    /** Its numbers, booleans, dates and times are numbers, its texts are texts, and NULL is missing. */
+    /**
+     * Starts a dataset from a table. Numeric, boolean, date and time columns become numeric features, string columns
+     * become string features, and NULL becomes a missing value.
+     */
     public TableData of(Table table) {
         return new TableData(this, table, List.of(), Optional.empty(), Optional.empty());
     }
 
-    /** As of a table whose columns are the components of the records. */
+    /** Starts a dataset from a bag of records, treating each record component as a table column. */
     public <R extends Record> TableData of(Bag<R> bag, Class<R> type) {
         return of(Tables.in(session).of(bag, type));
     }
 
-    /** The images below a folder, by path or URL, each stretched to so many pixels. */
+    /**
+     * Starts a dataset from the images in a directory and its subdirectories.
+     *
+     * @param folder the path or URL of the directory
+     * @param width the width in pixels to which every image is stretched
+     * @param height the height in pixels to which every image is stretched
+     */
     public ImageData images(String folder, int width, int height) {
         return new ImageData(this, folder, new Pixels(3, height, width), Optional.empty());
     }

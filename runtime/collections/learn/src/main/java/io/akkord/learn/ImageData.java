@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The images of a folder on their way to a dataset, as {@link Pixels}. Immutable. */
+/**
+ * Builds a dataset from a directory of images. Each image becomes one row in the format that {@link Pixels} describes.
+ * Instances are immutable.
+ */
 public final class ImageData {
 
     private final Datasets datasets;
@@ -46,30 +49,44 @@ public final class ImageData {
         this.embedding = embedding;
     }
 
-    /** With one channel; without this, red, green and blue. */
+    /**
+     * Returns a copy that converts images to one grayscale channel. By default, rows have red, green and blue channels.
+     */
     public ImageData grey() {
         return new ImageData(datasets, folder, new Pixels(1, pixels.height(), pixels.width()), onDamage, embedding);
     }
 
-    /** Leaves out images that cannot be decoded, and tells the listener of each; without this they are an error. */
+    /**
+     * Returns a copy that skips images that cannot be decoded and reports each of them to the listener. By default, a
+     * damaged image causes an error.
+     */
     public ImageData skippingDamaged(Consumer<String> listener) {
         return new ImageData(datasets, folder, pixels, Optional.of(listener), embedding);
     }
 
     /**
-     * Stores what a layer of a pretrained network gives for each image, in place of its pixels, so that the network runs once for each
-     * image. Images are cropped as the embedding says. {@link Embedding#before} makes a model of these rows take images.
+     * Returns a copy that stores the output of a pretrained network's layer instead of the pixels. The network runs
+     * once per image, and images are cropped according to the embedding's preprocessing.
+     *
+     * <p>After fitting a model to the dataset, call {@link Embedding#before} to obtain a model that accepts images.
      */
     public ImageData embedded(Embedding layer) {
         return new ImageData(datasets, folder, pixels, onDamage, Optional.of(layer));
     }
 
-    /** For classification: each folder directly in this one is a class, with all images below it. This program lists them. */
+    /**
+     * Creates a classification dataset in which each immediate subdirectory is a class and contains the images of that
+     * class at any depth. The calling program lists the files. This method blocks until the rows have been validated
+     * and stored.
+     */
     public Dataset classes() {
         return stored(Target.classes("label"), this::classOf);
     }
 
-    /** For clustering. */
+    /**
+     * Creates a dataset without labels, for clustering. This method blocks until the rows have been validated and
+     * stored.
+     */
     public Dataset unlabelled() {
         return stored(Target.NONE, file -> "");
     }

@@ -37,8 +37,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A model at work on tables, arrays, bags and images, a task for each partition. The model is stored once, and sent once to each worker.
- * Features that are missing are refused at once; rows are predicted when the result is computed. Immutable.
+ * Applies a model to tables, arrays, bags and images, with one task per partition.
+ *
+ * <p>The model is stored once and sent to each worker once. Input that lacks a required feature is rejected
+ * immediately, but predictions are computed only when you compute the returned collection. To predict individual rows
+ * without a session, use {@link Model#function()}. Instances are immutable and thread-safe.
+ *
+ * <pre>{@code
+ * Inference inference = Inference.of(akkord, Models.load("wine-model")).withProbabilities();
+ * Table predicted = inference.predict(Tables.in(akkord).csv("new-wines.csv"));
+ * System.out.println(predicted.rows());
+ * }</pre>
  */
 public final class Inference {
 
@@ -60,12 +69,15 @@ public final class Inference {
         this.withProbabilities = withProbabilities;
     }
 
-    /** The model is {@linkplain Session#scatter scattered}. */
+    /** Prepares a fitted model for batch prediction by {@linkplain Session#scatter scattering} it. */
     public static Inference of(Session session, Model model) {
         return new Inference(session, session.scatter(model), model.layout(), model.target(), false);
     }
 
-    /** Computes the model now, once. It stays with the workers, for as long as any graph that has ended. */
+    /**
+     * Computes a model once and prepares it for batch prediction, blocking until the model is available. The model is
+     * not downloaded, and is retained as long as any other finished graph.
+     */
     public static Inference of(Session session, Task<Model> model) {
         String key = model.key().orElse(KEY);
         Task<Model> kept =
@@ -76,15 +88,24 @@ public final class Inference {
         return new Inference(session, stored, signature.layout(), signature.target(), false);
     }
 
-    /** Tables get a column for each class too, such as {@code probability_red}. */
+    /**
+     * Returns a copy that adds one probability column per class to result tables, such as {@code probability_red}.
+     *
+     * @throws LearnException if the model is a regression model
+     */
     public Inference withProbabilities() {
         requireClasses();
         return new Inference(session, model, layout, target, true);
     }
 
     /**
-     * The same rows in their order, with the further column {@code prediction}: the name of a class, or a number. Features are found by
-     * their names. The table is planned now.
+     * Returns the rows of a table in their original order, with an additional {@code prediction} column that contains a
+     * class name or a number.
+     *
+     * <p>Features are matched to columns by name, and other columns are passed through. This method plans the table's
+     * query immediately, but computes the predictions lazily.
+     *
+     * @throws LearnException if the table lacks a feature of the model
      */
     public Table predict(Table table) {
         Query query = table.tasks().query();
@@ -101,7 +122,9 @@ public final class Inference {
                                 Task.combine(TablePredictions::ofTable, model, features, rows))));
     }
 
-    /** Each record with its prediction; its components are the features, by their names. */
+    /**
+     * Returns a lazy bag that pairs each record with its prediction. Features are matched to record components by name.
+     */
     public <R extends Record> Bag<Predicted<R>> predict(Bag<R> bag, Class<R> type) {
         Task<FeatureColumns> features = Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout));
         return Bags.in(session)
@@ -110,7 +133,7 @@ public final class Inference {
                         .toList());
     }
 
-    /** For each row a number, or the index of its class. */
+    /** Returns a lazy one-dimensional array with the predicted number or class index of each input row. */
     public Chunked predict(Chunked array) {
         Chunked rows = byRows(array);
         return Create.fromTasks(
@@ -119,7 +142,11 @@ public final class Inference {
                 predictions(rows).map(each -> each.map(Blocks::values)).toList());
     }
 
-    /** For each row the probability of each class. */
+    /**
+     * Returns a lazy matrix of probabilities with one row per input row and one column per class.
+     *
+     * @throws LearnException if the model is a regression model
+     */
     public Chunked probabilities(Chunked array) {
         requireClasses();
         Chunked rows = byRows(array);
@@ -131,7 +158,7 @@ public final class Inference {
                 predictions(rows).map(each -> each.map(Blocks::probabilities)).toList());
     }
 
-    /** The predictions for the rows of an array as a table, in their order. */
+    /** Returns a lazy table with the prediction for each row of an array, in the order of the array. */
     public Table predictAsTable(Chunked array) {
         Task<PredictionColumns> columns = Task.literal(columnsAfter(List.of()));
         return table(
@@ -140,7 +167,12 @@ public final class Inference {
                 predictions(byRows(array)).map(each -> Task.combine(PredictionColumns::alone, columns, each)));
     }
 
-    /** A table of {@code file} and prediction, for one image or all below a folder. They are stretched or cropped as the model asks. */
+    /**
+     * Returns a lazy table with the columns {@code file} and {@code prediction}. Images are stretched or cropped as the
+     * model requires.
+     *
+     * @param url the path or URL of one image, or of a directory that is searched recursively
+     */
     public Table predictImages(String url) {
         List<StoredFile> images = ImageFiles.below(url);
         List<Column> file = TypeInference.columns(ImageFile.class, List.of());

@@ -14,40 +14,62 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Models as folders, by path or URL: {@code model.json} and files in open formats. A folder appears complete or not at all. Within a task
- * all obeys {@code akkord.files.allow}. Whatever is wrong is a {@link LearnException}.
+ * Saves and loads models.
+ *
+ * <p>A saved model is a directory, identified by a path or URL, that contains {@code model.json} and files in open
+ * formats. Readers never see a partially saved model. Inside a task, all file access is subject to
+ * {@code akkord.files.allow}. Failures are reported as a {@link LearnException}.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Models.save(akkord.compute(Forest.ofTrees(100).fit(data)), "wine-model");
+ * Model loaded = Models.load("wine-model");
+ * }</pre>
  */
 public final class Models {
 
     private Models() {}
 
     /**
-     * Saves to a folder that is missing, empty, or holds the same model.
+     * Saves a model to a directory that does not exist, is empty, or already contains the same model.
      *
-     * @return the absolute path or URL of the folder
+     * @return the absolute path or URL of the directory
+     * @throws LearnException if the directory has other content or cannot be written
      */
     public static String save(Model model, String url) {
         return write(model, url, false);
     }
 
-    /** As {@link #save}, also in place of another model; never of other files. */
+    /**
+     * Saves a model like {@link #save}, but also overwrites a different model. Files that do not belong to a model are
+     * never overwritten.
+     *
+     * @return the absolute path or URL of the directory
+     */
     public static String replace(Model model, String url) {
         return write(model, url, true);
     }
 
-    /** The effect of {@link #save}, on a worker. A relative path becomes absolute here. */
+    /** Returns an effect that runs {@link #save} on a worker. A relative path is resolved in the calling program. */
     public static Task<String> saving(Task<Model> model, String url) {
         return Task.combine(Models::save, model, Task.literal(Storage.absolute(url)))
                 .effect();
     }
 
-    /** The effect of {@link #replace}, on a worker. */
+    /** Returns an effect that runs {@link #replace} on a worker. A relative path is resolved in the calling program. */
     public static Task<String> replacing(Task<Model> model, String url) {
         return Task.combine(Models::replace, model, Task.literal(Storage.absolute(url)))
                 .effect();
     }
 
-    /** Of a folder that was saved, its {@code model.json}, or a file of another tool: {@code .onnx}, or LightGBM's text. */
+    /**
+     * Loads a model in the calling thread, without a session. Python pickles and PyTorch {@code .pt} files are rejected
+     * because loading them can execute arbitrary code.
+     *
+     * @param url the path or URL of a saved model's directory, its {@code model.json}, an {@code .onnx} file, or a
+     *     LightGBM text file
+     * @throws LearnException if the model is missing, damaged, or in an unknown or newer format
+     */
     public static Model load(String url) {
         String place = Storage.absolute(url).replaceFirst("/model\\.json$", "");
         try {
@@ -61,7 +83,13 @@ public final class Models {
         }
     }
 
-    /** Names the classes of trees or of an ONNX model, in their order. LightGBM's text numbers them in the sorted order of the labels. */
+    /**
+     * Returns a copy of a tree model or an ONNX model with new class names.
+     *
+     * @param names one name per class, in class index order; LightGBM numbers classes in the sorted order of their
+     *     labels
+     * @throws LearnException if the model is of another kind, or the names are not one distinct name per class
+     */
     public static Model withClasses(Model model, List<String> names) {
         if (model instanceof PreparedModel prepared) {
             return new PreparedModel(prepared.layout(), prepared.steps(), withClasses(prepared.model(), names));
@@ -81,7 +109,10 @@ public final class Models {
                 "only the classes of trees and of ONNX models can be renamed; this model has those of its training");
     }
 
-    /** The task of {@link #load}, on a worker. Its result is stored, so a graph has one model even if the folder is replaced. */
+    /**
+     * Returns a task that runs {@link #load} on a worker. The result is checkpointed, so a graph keeps using the same
+     * model even if the directory is replaced later.
+     */
     public static Task<Model> loading(String url) {
         return Task.call(Models::load, Storage.absolute(url)).impure().checkpointed();
     }

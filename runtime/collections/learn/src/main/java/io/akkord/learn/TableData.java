@@ -20,7 +20,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of a table on their way to a dataset. Immutable. */
+/**
+ * Builds a dataset from a table. Select the features, weights and split column first, and finish with {@link #classes},
+ * {@link #number} or {@link #unlabelled}. Instances are immutable and thread-safe.
+ *
+ * <pre>{@code
+ * Dataset visits = Datasets.in(akkord)
+ *         .of(Tables.in(akkord).csv("visits.csv"))
+ *         .features("age", "weight", "ward")
+ *         .groups("patient")
+ *         .classes("diagnosis");
+ * }</pre>
+ */
 public final class TableData {
 
     private final Datasets datasets;
@@ -42,7 +53,10 @@ public final class TableData {
         this.splitKey = splitKey;
     }
 
-    /** Only these columns; without this, all but those of label, weights, times and groups. */
+    /**
+     * Returns a copy that uses only the given columns as features. By default, every column is a feature except the
+     * label, weight, time and group columns.
+     */
     public TableData features(String... columns) {
         if (columns.length == 0) {
             throw new LearnException("no feature is named; name one or more, or leave out features() for all columns");
@@ -50,34 +64,43 @@ public final class TableData {
         return new TableData(datasets, table, Names.requireDistinct(List.of(columns)), weights, splitKey);
     }
 
-    /** The column that says how much each row counts. Rows with the weight 0 are left out. */
+    /** Returns a copy that reads sample weights from a numeric column. Rows with a weight of 0 are dropped. */
     public TableData weights(String column) {
         return new TableData(datasets, table, features, Optional.of(column), splitKey);
     }
 
     /**
-     * Names a column of dates, timestamps or numbers. In every split and fold, the training rows are then earlier than the test rows.
-     * The column is a feature only if {@link #features} names it.
+     * Returns a copy that splits by time, so that the training rows of every split and fold precede the test rows.
+     *
+     * @param column a column of dates, timestamps or numbers, which is a feature only if {@link #features} lists it
      */
     public TableData times(String column) {
         return splitBy(new SplitKey(column, true, 0));
     }
 
-    /** Does the same as {@link #times(String)} for dates or timestamps, and leaves out training rows within a gap before the test rows. */
+    /**
+     * Returns a copy that splits by a date or timestamp column like {@link #times(String)}, and excludes training rows
+     * within {@code gap} of the first test row.
+     */
     public TableData times(String column, Duration gap) {
         SortedExamples.requireGap(table, column, true);
         return splitBy(new SplitKey(column, true, (double) gap.toSeconds() + gap.toNanosPart() / 1e9));
     }
 
-    /** Does the same as {@link #times(String, Duration)} for a column of numbers, with a gap in their unit. */
+    /**
+     * Returns a copy that splits by a numeric column like {@link #times(String, Duration)}, with a gap in the column's
+     * unit.
+     */
     public TableData times(String column, double gap) {
         SortedExamples.requireGap(table, column, false);
         return splitBy(new SplitKey(column, true, gap));
     }
 
     /**
-     * Names a column, such as the patient. In every split and fold, rows with the same value are then on the same side. The column is a
-     * feature only if {@link #features} names it.
+     * Returns a copy that keeps the rows of each group on the same side of every split and fold.
+     *
+     * @param column the column that identifies the group, such as a patient ID, which is a feature only if
+     *     {@link #features} lists it
      */
     public TableData groups(String column) {
         return splitBy(new SplitKey(column, false, 0));
@@ -91,17 +114,32 @@ public final class TableData {
         return new TableData(datasets, table, features, weights, Optional.of(key));
     }
 
-    /** For classification, by a column of texts, numbers or booleans. */
+    /**
+     * Creates a classification dataset whose labels come from a string, numeric or boolean column. This method blocks
+     * until the rows have been validated and stored.
+     *
+     * @throws LearnException if a label is missing, a number is infinite, a weight is negative, or a column has an
+     *     unsupported type
+     */
     public Dataset classes(String column) {
         return stored(Target.classes(column));
     }
 
-    /** For regression. */
+    /**
+     * Creates a regression dataset whose labels come from a numeric column. This method blocks until the rows have been
+     * validated and stored.
+     *
+     * @throws LearnException if a label is missing, a number is infinite, a weight is negative, or a column has an
+     *     unsupported type
+     */
     public Dataset number(String column) {
         return stored(Target.number(column));
     }
 
-    /** For clustering. */
+    /**
+     * Creates a dataset without labels, for clustering. This method blocks until the rows have been validated and
+     * stored.
+     */
     public Dataset unlabelled() {
         return stored(Target.NONE);
     }

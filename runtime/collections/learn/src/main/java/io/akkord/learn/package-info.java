@@ -1,4 +1,8 @@
-/** Where learning meets the rest: datasets of arrays, tables, bags and images, predictions for them, and models in files. For any thread. */
+/**
+ * Provides the entry points for machine learning. {@link io.akkord.learn.Datasets} creates training data,
+ * {@link io.akkord.learn.Inference} predicts collections, and {@link io.akkord.learn.Models} saves and loads models.
+ * These classes are thread-safe.
+ */
 @NullMarked
 package io.akkord.learn;
 

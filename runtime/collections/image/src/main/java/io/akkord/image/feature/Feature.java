@@ -2,18 +2,22 @@ package io.akkord.image.feature;
 
 import io.akkord.image.raster.Raster;
 
-/** Numbers that describe an image as a whole, for comparing and learning: the same length for images of one size. */
+/**
+ * Describes an entire image as a feature vector for comparison or machine learning. Images with equal dimensions and
+ * channels produce vectors of equal length.
+ */
 public sealed interface Feature {
 
-    /** Describes an image. Pure: the same image gives the same numbers. */
+    /** Computes the feature vector of an image deterministically. */
     float[] of(Raster raster);
 
     /**
-     * How often samples fall into each part of their range, channel after channel; each channel adds up to 1.
+     * Computes one intensity histogram per channel, normalizes each to a sum of 1, and concatenates the histograms.
      *
-     * @param bins parts of equal length, 1 to 256
+     * @param bins the number of equally wide bins per channel
      */
     record Histogram(int bins) implements Feature {
+        /** Creates a descriptor, requiring 1 to 256 bins. */
         public Histogram {
             if (bins < 1 || bins > 256) {
                 throw new IllegalArgumentException("the number of bins is " + bins + "; use 1 to 256");
@@ -37,20 +41,22 @@ public sealed interface Feature {
     }
 
     /**
-     * Histograms of oriented gradients (Dalal and Triggs 2005), from the strongest channel of each pixel.
+     * Computes histograms of oriented gradients (Dalal and Triggs, 2005), using the channel with the strongest gradient
+     * at each pixel.
      *
-     * @param cell side of a cell in pixels; what is left over at the right and below is not looked at
-     * @param block cells along the side of a block, within which histograms are normalised
-     * @param orientations parts of half a turn
+     * @param cell the side length of a cell in pixels; leftover pixels at the right and bottom are ignored
+     * @param block the side length of a normalization block, in cells
+     * @param orientations the number of orientation bins over 180 degrees
      */
     record Hog(int cell, int block, int orientations) implements Feature {
 
-        /** The default has cells of 8 pixels, blocks of 2 cells and 9 orientations. */
+        /** Specifies cells of 8 x 8 pixels, blocks of 2 x 2 cells, and 9 orientations. */
         public static final Hog DEFAULT = new Hog(8, 2, 9);
 
-        /** This is the earlier name of {@link #DEFAULT}. */
+        /** Equals {@link #DEFAULT}, which is the preferred name. */
         public static final Hog USUAL = DEFAULT;
 
+        /** Creates a descriptor, requiring all parameters to be positive. */
         public Hog {
             if (cell < 1 || block < 1 || orientations < 1) {
                 throw new IllegalArgumentException("cells of " + cell + " pixels, blocks of " + block + " cells and "

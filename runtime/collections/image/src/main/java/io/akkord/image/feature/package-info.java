@@ -1,4 +1,4 @@
-/** Features: colour histograms, histograms of oriented gradients, ORB key points. */
+/** Provides image descriptors: color histograms, histograms of oriented gradients, and ORB key points. */
 @NullMarked
 package io.akkord.image.feature;
 

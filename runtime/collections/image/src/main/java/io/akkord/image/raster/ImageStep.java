@@ -1,115 +1,197 @@
 package io.akkord.image.raster;
 
 /**
- * One step of a pipeline, from an image to an image. Values that make no sense are refused when the step is made. Samples
- * are 0 to 255; sizes and places are in pixels, from the left and from the top.
+ * Describes one image-to-image step of a pipeline. Pixel values range from 0 to 255, and coordinates are measured in
+ * pixels from the top left corner. Constructors throw an {@link IllegalArgumentException} for invalid parameters.
+ *
+ * <pre>{@code
+ * ImageBag edges = Images.files("photos").with(new ImageStep.Blur(1.5), new ImageStep.Canny(50, 150));
+ * }</pre>
  */
 public sealed interface ImageStep {
 
-    /** How a new sample follows from old ones when an image changes its size. */
+    /** Selects the interpolation method for resizing. */
     enum Filter {
-        /** The nearest sample: fast, keeps labels as they are. */
+        /** Uses the nearest pixel, which is fast and preserves label values. */
         NEAREST,
-        /** Between the four nearest. */
+        /** Interpolates bilinearly between the four nearest pixels. */
         LINEAR,
-        /** Between the sixteen nearest. */
+        /** Interpolates bicubically between the sixteen nearest pixels. */
         CUBIC,
-        /** The mean of what a new sample covers; the best for smaller sizes. */
+        /** Averages the area that each new pixel covers, which is best for shrinking. */
         AREA,
-        /** Lanczos' windowed sinc over 8 x 8 samples. */
+        /** Applies a Lanczos filter over 8 x 8 pixels. */
         LANCZOS
     }
 
-    /** What the three channels of a colour image mean. */
+    /** Selects the meaning of the three channels of a color image. */
     enum ColourSpace {
+        /** Represents red, green and blue. */
         RGB,
+        /** Represents hue, saturation and value. */
         HSV,
+        /** Represents CIELAB lightness and its two color axes. */
         LAB,
+        /** Represents luma, red-difference chroma and blue-difference chroma. */
         YCRCB
     }
 
-    /** Every sample times a factor from 0 up; 1 changes nothing. */
+    /**
+     * Multiplies every pixel value by a factor.
+     *
+     * @param factor the multiplier, where 1 leaves the image unchanged
+     */
     record Brightness(double factor) implements ImageStep {
+        /** Creates a step, requiring a finite, non-negative factor. */
         public Brightness {
             require(factor >= 0 && factor <= Double.MAX_VALUE, "brightness factor", factor, "a finite one from 0 up");
         }
     }
 
-    /** Every sample's distance from middle grey (128) times a factor from 0 up; 1 changes nothing. */
+    /**
+     * Scales the distance of every pixel value from middle gray (128).
+     *
+     * @param factor the multiplier, where 1 leaves the image unchanged
+     */
     record Contrast(double factor) implements ImageStep {
+        /** Creates a step, requiring a finite, non-negative factor. */
         public Contrast {
             require(factor >= 0 && factor <= Double.MAX_VALUE, "contrast factor", factor, "a finite one from 0 up");
         }
     }
 
-    /** One channel: 0.299 red + 0.587 green + 0.114 blue. */
+    /** Converts an image to one grayscale channel as {@code 0.299 red + 0.587 green + 0.114 blue}. */
     record Grey() implements ImageStep {}
 
-    /** From red, green and blue to three channels of another meaning, each 0 to 255 as OpenCV scales them. */
+    /**
+     * Converts an RGB image to another color space, with OpenCV's scaling of the channels to bytes. This step requires
+     * OpenCV.
+     *
+     * @param to the target color space
+     */
     record Convert(ColourSpace to) implements ImageStep {}
 
-    /** The whole image at another size. */
+    /**
+     * Resizes the entire image without preserving its aspect ratio.
+     *
+     * @param width the new width in pixels
+     * @param height the new height in pixels
+     * @param filter the interpolation method
+     */
     record Resize(int width, int height, Filter filter) implements ImageStep {
+        /** Creates a step, requiring a positive width and height. */
         public Resize {
             requireSize(width, height);
         }
     }
 
-    /** A part, which must lie within the image. */
+    /**
+     * Extracts a rectangle, which must lie within the image.
+     *
+     * @param x the leftmost column
+     * @param y the top row
+     * @param width the width in pixels
+     * @param height the height in pixels
+     */
     record Crop(int x, int y, int width, int height) implements ImageStep {
+        /** Creates a step, requiring non-negative coordinates and a positive size. */
         public Crop {
             requireSize(width, height);
             require(x >= 0 && y >= 0, "left or upper side of the part", Math.min(x, y), "places from 0 up");
         }
     }
 
-    /** Quarters of a turn, clockwise. */
+    /**
+     * Rotates an image clockwise by a multiple of 90 degrees.
+     *
+     * @param quarters the number of quarter turns
+     */
     record Turn(int quarters) implements ImageStep {}
 
-    /** Any angle, clockwise, about the centre; the size stays, what comes from outside is black. */
+    /**
+     * Rotates an image around its center, preserving its size and filling uncovered areas with black. This step
+     * requires OpenCV.
+     *
+     * @param degrees the clockwise angle
+     */
     record Rotate(double degrees) implements ImageStep {
+        /** Creates a step, requiring a finite angle. */
         public Rotate {
             require(Math.abs(degrees) <= Double.MAX_VALUE, "angle", degrees, "a finite one");
         }
     }
 
-    /** Mirrored: left to right, or top to bottom. */
+    /**
+     * Mirrors an image.
+     *
+     * @param upsideDown true to swap top and bottom, or false to swap left and right
+     */
     record Flip(boolean upsideDown) implements ImageStep {}
 
-    /** Smoothed by a Gaussian; the border continues mirrored. */
+    /**
+     * Applies a Gaussian blur, mirroring the image at its edges.
+     *
+     * @param sigma the standard deviation in pixels
+     */
     record Blur(double sigma) implements ImageStep {
+        /** Creates a step, requiring a sigma greater than 0 and at most 500. */
         public Blur {
             require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "one above 0, up to " + MOST_SIGMA);
         }
     }
 
-    /** The median of a square around each sample. */
+    /**
+     * Replaces each pixel with the median of the surrounding square. This step requires OpenCV.
+     *
+     * @param radius the number of pixels on each side of the center
+     */
     record Median(int radius) implements ImageStep {
+        /** Creates a step, requiring a radius from 1 to 127. */
         public Median {
             require(radius >= 1 && radius <= MOST_RADIUS, "radius", radius, "1 to " + MOST_RADIUS);
         }
     }
 
-    /** Unsharp mask: what a blur takes away is added so many times. */
+    /**
+     * Sharpens an image with an unsharp mask.
+     *
+     * @param amount the multiple of the difference from the blurred image that is added
+     * @param sigma the standard deviation of the blur in pixels
+     */
     record Sharpen(double amount, double sigma) implements ImageStep {
+        /** Creates a step, requiring a finite, non-negative amount and a sigma greater than 0 and at most 500. */
         public Sharpen {
             require(amount >= 0 && amount <= Double.MAX_VALUE, "amount", amount, "a finite one from 0 up");
             require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "one above 0, up to " + MOST_SIGMA);
         }
     }
 
-    /** Grey, then white above the level and black up to it. */
+    /**
+     * Converts an image to grayscale and then to black and white.
+     *
+     * @param level the highest gray value that becomes black
+     */
     record Threshold(int level) implements ImageStep {
+        /** Creates a step, requiring a level from 0 to 255. */
         public Threshold {
             require(level >= 0 && level <= 255, "level", level, "0 to 255");
         }
     }
 
-    /** Grey, then black and white by the level that separates two classes best (Otsu 1979). */
+    /**
+     * Converts an image to black and white at the gray level that best separates dark from light pixels (Otsu, 1979).
+     */
     record Otsu() implements ImageStep {}
 
-    /** Grey, then white where a sample is above the mean of the square around it less the offset. */
+    /**
+     * Converts an image to black and white by comparing each gray value with a local threshold. This step requires
+     * OpenCV.
+     *
+     * @param radius the radius of the square over which the local mean is computed
+     * @param offset the amount subtracted from the mean; pixels above the result become white
+     */
     record AdaptiveThreshold(int radius, double offset) implements ImageStep {
+        /** Creates a step, requiring a radius from 1 to 127 and an offset from -255 to 255. */
         public AdaptiveThreshold {
             require(radius >= 1 && radius <= MOST_RADIUS, "radius", radius, "1 to " + MOST_RADIUS);
             require(Math.abs(offset) <= 255, "offset", offset, "-255 to 255");
@@ -117,21 +199,26 @@ public sealed interface ImageStep {
     }
 
     /**
-     * Grey, then white lines one pixel wide on black (Canny 1986): Sobel's gradient over 3 x 3 samples, its size as the sum
-     * of both components; crests above {@code high} are lines, and those above {@code low} that touch one. Nothing is
-     * smoothed before: put a {@link Blur} in front of noisy images.
+     * Detects edges in the grayscale image and draws them as thin white lines on black (Canny, 1986).
+     *
+     * <p>The gradient magnitude is the L1 norm of a 3 x 3 Sobel filter. This step does not smooth the image, so apply a
+     * {@link Blur} to noisy images first.
+     *
+     * @param low the magnitude above which a local maximum is an edge if it touches another edge
+     * @param high the magnitude above which a local maximum is always an edge
      */
     record Canny(double low, double high) implements ImageStep {
+        /** Creates a step, requiring finite thresholds with {@code 0 <= low <= high}. */
         public Canny {
             require(low >= 0 && low <= high, "lower threshold", low, "one from 0 up to the upper one, " + high);
             require(high <= Double.MAX_VALUE, "upper threshold", high, "a finite one");
         }
     }
 
-    /** Largest sigma of a Gaussian, in pixels. */
+    /** Specifies the maximum standard deviation of a Gaussian filter, in pixels. */
     double MOST_SIGMA = 500;
 
-    /** Largest radius of a square, in pixels. */
+    /** Specifies the maximum radius of a square filter, in pixels. */
     int MOST_RADIUS = 127;
 
     private static void requireSize(int width, int height) {

@@ -3,20 +3,24 @@ package io.akkord.image.raster;
 import java.util.Arrays;
 
 /**
- * An image in memory: {@code height} rows from the top, each of {@code width} pixels from the left, each of
- * {@code channels} bytes. One channel is grey; three are red, green and blue. A byte is an unsigned sample, from 0
- * (black) to 255.
+ * Holds an image in memory in row-major order from the top left, with the channels of each pixel interleaved. Each byte
+ * is an unsigned value from 0 (black) to 255.
  *
- * <p>Equal when sizes and samples are. The array is not copied: leave it alone once it is in a raster.
+ * <p>Rasters are equal if their dimensions and pixels are equal. Arrays are shared rather than copied, so do not modify
+ * them.
  *
- * @param width in pixels, at least 1
- * @param height in pixels, at least 1
- * @param channels 1 or 3
- * @param pixels exactly {@code width * height * channels} samples
+ * @param width the width in pixels, at least 1
+ * @param height the height in pixels, at least 1
+ * @param channels 1 for grayscale or 3 for RGB
+ * @param pixels exactly {@code width * height * channels} values
  */
 public record Raster(int width, int height, int channels, byte[] pixels) {
 
-    /** Throws {@link IllegalArgumentException} when the sizes are out of range or do not match the samples. */
+    /**
+     * Creates a raster without copying its pixels.
+     *
+     * @throws IllegalArgumentException if the dimensions are invalid or do not match the array
+     */
     public Raster {
         length(width, height, channels);
         if ((long) width * height * channels != pixels.length) {
@@ -25,12 +29,12 @@ public record Raster(int width, int height, int channels, byte[] pixels) {
         }
     }
 
-    /** A black raster of this size. */
+    /** Creates a black raster with the given dimensions. */
     public static Raster black(int width, int height, int channels) {
         return new Raster(width, height, channels, new byte[length(width, height, channels)]);
     }
 
-    /** The sample of a channel at column {@code x} and row {@code y}, 0 to 255. */
+    /** Returns the value, from 0 to 255, of one channel at column {@code x} and row {@code y}. */
     public int sample(int x, int y, int channel) {
         return pixels[(y * width + x) * channels + channel] & 0xff;
     }
@@ -49,7 +53,7 @@ public record Raster(int width, int height, int channels, byte[] pixels) {
         return ((width * 31 + height) * 31 + channels) * 31 + Arrays.hashCode(pixels);
     }
 
-    /** Its size only, such as {@code Raster[512x384x3]}. */
+    /** Returns the dimensions, such as {@code Raster[512x384x3]}. */
     @Override
     public String toString() {
         return name(width, height, channels);

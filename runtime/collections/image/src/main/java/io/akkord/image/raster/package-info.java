@@ -1,4 +1,4 @@
-/** An image in memory, the steps of a pipeline, and what is said when one fails. */
+/** Defines in-memory images, processing steps and the exception that reports image failures. */
 @NullMarked
 package io.akkord.image.raster;
 

@@ -2,17 +2,16 @@ package io.akkord.image.segment;
 
 import io.akkord.image.raster.Raster;
 
-/** A way to cut an image into segments. */
+/** Represents an algorithm that divides an image into labeled segments. */
 public sealed interface Segmentation {
 
-    /** Cuts an image. Pure: the same image gives the same segments. */
+    /** Segments an image deterministically. */
     Segments of(Raster raster);
 
     /**
-     * Pixels that are not black and touch: at a side, or also at a corner. Numbered in the order in which their first
-     * pixels come, row by row.
+     * Finds the connected components of non-black pixels, numbered in the row-major order of their first pixels.
      *
-     * @param corners whether a corner is enough
+     * @param corners true for 8-connectivity, which includes diagonal neighbors, or false for 4-connectivity
      */
     record Components(boolean corners) implements Segmentation {
         @Override
@@ -22,12 +21,13 @@ public sealed interface Segmentation {
     }
 
     /**
-     * The image as a landscape whose height is its gradient, flooded from its flat parts until the waters meet.
+     * Applies watershed segmentation to the image's gradient, growing segments from flat regions until they meet.
      *
-     * @param flat up to this gradient, in grey levels a pixel, a pixel is flat
-     * @param leastArea a flat part of at least so many pixels gives a segment
+     * @param flat the largest gradient that counts as flat, in gray levels per pixel
+     * @param leastArea the minimum number of pixels in a flat region that starts a segment
      */
     record Watershed(double flat, int leastArea) implements Segmentation {
+        /** Creates the settings, requiring a non-negative gradient and a positive area. */
         public Watershed {
             if (!(flat >= 0) || leastArea < 1) {
                 throw new IllegalArgumentException("the gradient of flat parts is " + flat + " and their least area "
@@ -42,12 +42,14 @@ public sealed interface Segmentation {
     }
 
     /**
-     * Superpixels of about one size that follow edges.
+     * Divides an image into similarly sized SLIC superpixels that follow edges.
      *
-     * @param side of one, in pixels, about
-     * @param compactness how much nearness counts beside colour; 10 is usual, 40 gives nearly squares
+     * @param side the approximate side length of a superpixel in pixels
+     * @param compactness the weight of proximity relative to color; 10 is typical, and 40 produces nearly square
+     *     segments
      */
     record Superpixels(int side, double compactness) implements Segmentation {
+        /** Creates the settings, requiring a side of at least 2 and a positive compactness. */
         public Superpixels {
             if (side < 2 || !(compactness > 0)) {
                 throw new IllegalArgumentException("the side of a superpixel is " + side + " and its compactness "

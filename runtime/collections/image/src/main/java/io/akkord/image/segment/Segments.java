@@ -4,16 +4,16 @@ import io.akkord.image.raster.Raster;
 import java.util.Arrays;
 
 /**
- * An image cut into segments.
+ * Holds the segment label of every pixel in an image.
  *
- * @param width in pixels
- * @param height in pixels
- * @param count segments; 0 if there is none
- * @param labels the segment of each pixel, row by row: 1 to {@code count}, 0 for background
+ * @param width the image width in pixels
+ * @param height the image height in pixels
+ * @param count the number of segments, which may be 0
+ * @param labels the labels in row-major order, from 1 to {@code count}, with 0 for the background
  */
 public record Segments(int width, int height, int count, int[] labels) {
 
-    /** Pixels of each segment; place 0 is the background's. */
+    /** Returns the pixel count of each segment by label. Element 0 is the area of the background. */
     public int[] areas() {
         int[] areas = new int[count + 1];
         for (int label : labels) {
@@ -22,11 +22,15 @@ public record Segments(int width, int height, int count, int[] labels) {
         return areas;
     }
 
+    /** Returns the segment label at column {@code x} and row {@code y}, or 0 for the background. */
     public int label(int x, int y) {
         return labels[y * width + x];
     }
 
-    /** The pixels whose right or lower neighbour is in another segment, white on black: one channel. */
+    /**
+     * Returns a grayscale image that is white where a pixel's right or lower neighbor belongs to another segment, and
+     * black elsewhere.
+     */
     public Raster borders() {
         Raster borders = Raster.black(width, height, 1);
         for (int y = 0; y < height; y++) {

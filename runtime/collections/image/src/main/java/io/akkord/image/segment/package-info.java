@@ -1,4 +1,4 @@
-/** Segmentation: connected components, watershed, superpixels. */
+/** Provides image segmentation by connected components, watershed and superpixels. */
 @NullMarked
 package io.akkord.image.segment;
 

@@ -14,10 +14,13 @@ import java.io.IOException;
 import java.util.stream.IntStream;
 
 /**
- * Predicts the nearest centre of a row, as the class {@code cluster-0}, {@code cluster-1} and so on; of equally near ones the first.
+ * Assigns each row to the nearest center that {@link KMeans} found. The classes are {@code cluster-0},
+ * {@code cluster-1} and so on, and ties go to the first center.
  *
- * @param inertia the weighted sum of the squared distances of the training rows from their centres
- * @param hasConverged false if the iterations ran out before
+ * @param layout the features that the model accepts
+ * @param centres one row per cluster center
+ * @param inertia the weighted sum of the squared distances between the training rows and their centers
+ * @param hasConverged false if training stopped at the iteration limit
  */
 public record Clusters(Layout layout, Rows centres, double inertia, boolean hasConverged) implements Model {
     @Override
@@ -51,6 +54,7 @@ public record Clusters(Layout layout, Rows centres, double inertia, boolean hasC
         out.setting("converged", hasConverged);
     }
 
+    /** Reads the saved form of a k-means model. Applications call {@code Models.load} instead. */
     public static Clusters read(ModelReader in) throws IOException {
         int count = in.target().classes().size();
         int width = in.layout().width();

@@ -9,16 +9,25 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 
 /**
- * Finds centres that the rows lie close to. Labels are ignored, weights count. Its model is a {@link Clusters}.
+ * Clusters rows with the k-means algorithm and produces a {@link Clusters} model. Labels are ignored and sample weights
+ * are respected. All features must be numeric, without missing values.
  *
- * @param iterations at most
- * @param tolerance it has converged when the squares of all moves of the centres are at most this share of a feature's mean variance
- *     within the clusters
+ * <pre>{@code
+ * Dataset points = Datasets.in(akkord).of(Tables.in(akkord).csv("points.csv")).unlabelled();
+ * Clusters clusters = (Clusters) akkord.compute(KMeans.ofClusters(8).fit(points));
+ * }</pre>
+ *
+ * @param clusters the number of clusters
+ * @param iterations the maximum number of iterations
+ * @param tolerance the convergence limit for the squared movements of the centers, as a fraction of the mean
+ *     within-cluster variance of a feature
+ * @param seed the random seed for choosing the initial centers
  */
 public record KMeans(int clusters, int iterations, double tolerance, long seed) implements Learner {
     /** Centres are dense even if the rows are sparse, and a task holds several copies of them. */
     private static final long MOST_CENTRE_NUMBERS = 1 << 25;
 
+    /** Creates a learner, requiring positive counts and a finite, non-negative tolerance. */
     public KMeans {
         if (clusters < 1) {
             throw new LearnException("there are to be " + clusters + " clusters; give 1 or more");
@@ -31,18 +40,25 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
         }
     }
 
+    /** Creates a learner for the given number of clusters ({@code n_clusters} in scikit-learn). */
     public static KMeans ofClusters(int clusters) {
         return new KMeans(clusters, 300, 1e-4, 0);
     }
 
+    /** Returns a copy with the given iteration limit ({@code max_iter} in scikit-learn). The default is 300. */
     public KMeans withIterations(int value) {
         return new KMeans(clusters, value, tolerance, seed);
     }
 
+    /**
+     * Returns a copy with the given convergence tolerance, relative to the within-cluster variance. The default is
+     * 0.0001.
+     */
     public KMeans withTolerance(double value) {
         return new KMeans(clusters, iterations, value, seed);
     }
 
+    /** Returns a copy with the given seed for the initial centers. The default is 0. */
     public KMeans withSeed(long value) {
         return new KMeans(clusters, iterations, tolerance, value);
     }
@@ -70,7 +86,7 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
                 .checkpointed();
     }
 
-    /** For workers. */
+    /** Builds the model from the last iteration. This method is public only so that workers can call it. */
     public static Model model(Dataset data, Lloyd last) {
         return new Clusters(data.layout(), last.centres(), last.inertia(), last.isSettled());
     }

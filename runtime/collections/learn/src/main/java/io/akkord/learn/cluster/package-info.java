@@ -1,4 +1,7 @@
-/** Finds groups of similar rows, without labels. Values, for any thread. */
+/**
+ * Provides k-means clustering, which groups similar rows without labels. Learners and models can be shared between
+ * threads.
+ */
 @NullMarked
 package io.akkord.learn.cluster;
 

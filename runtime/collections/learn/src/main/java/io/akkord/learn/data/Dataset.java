@@ -13,12 +13,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Examples that are checked, counted and stored in partitions, so that every task of every training reads the same. It only names
- * them: it is small, and travels as a value. A task that returns tasks passes the one it was given on as it is.
+ * Refers to validated examples that are stored in partitions, so that every task of every training reads the same rows.
+ * Create datasets with {@code Datasets}.
  *
- * @param stored the layout before the transforms
- * @param gap where the first number is missing, if one may be
- * @param isWeighted whether the rows have weights
+ * <p>A dataset is a small, immutable reference that can be sent to workers. Splitting and sampling do not copy the
+ * stored rows. A task that returns further tasks should pass on the dataset that it received unchanged.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Split split = data.split(0.2, 1);
+ * List<Split> folds = split.training().folds(5, 0);
+ * }</pre>
+ *
+ * @param stored the layout of the rows before any transform
+ * @param target the label to predict
+ * @param partitions references to the stored partitions
+ * @param transforms the fitted preprocessing steps, applied in order when rows are read
+ * @param gap a description of the first missing number, or empty if no number can be missing
+ * @param isWeighted whether the rows have sample weights
+ * @param traits additional properties, such as the time or group column
  */
 public record Dataset(
         Layout stored,
@@ -35,6 +48,7 @@ public record Dataset(
     /** Rows are sparse if at most this share of their numbers has to be stored. */
     private static final double MOST_DENSITY = 1 / 3.0;
 
+    /** Creates a dataset reference without additional traits. */
     public Dataset(
             Layout stored,
             Target target,
@@ -45,28 +59,33 @@ public record Dataset(
         this(stored, target, partitions, transforms, gap, isWeighted, Optional.empty());
     }
 
+    /** Creates a dataset reference with immutable copies of the lists. */
     public Dataset {
         partitions = List.copyOf(partitions);
         transforms = List.copyOf(transforms);
     }
 
-    /** Of the rows that its tasks give. */
+    /** Returns the layout of the rows after all transforms. */
     public Layout layout() {
         return transforms.isEmpty()
                 ? stored
                 : transforms.get(transforms.size() - 1).layout();
     }
 
+    /** Returns the number of rows without reading them. */
     public long count() {
         return partitions.stream().mapToLong(Partition::count).sum();
     }
 
-    /** The rows of each class; one number if there are no classes. */
+    /** Returns the number of rows in each class, or a single total if the target has no classes. */
     public List<Long> counts() {
         return countsOf(partitions);
     }
 
-    /** Estimates what its numbers take in memory. Of {@linkplain #isSparse() sparse} rows only the stored ones count. */
+    /**
+     * Estimates the memory size of the numeric data in bytes. For {@linkplain #isSparse() sparse} rows, only stored
+     * values count.
+     */
     public long bytes() {
         double features = isSparse()
                 ? storedPerRow() * (Double.BYTES + Integer.BYTES) + Integer.BYTES
@@ -74,7 +93,10 @@ public record Dataset(
         return (long) (count() * (features + 2 * Double.BYTES));
     }
 
-    /** Says whether {@link #sparseTasks()} gives sparse rows, which it does if the steps make many features that are mostly 0. */
+    /**
+     * Returns whether {@link #sparseTasks()} produces sparse rows. Rows are sparse if the transforms produce at least
+     * 64 features and at most a third of the values are nonzero.
+     */
     public boolean isSparse() {
         int width = layout().width();
         return width >= FEWEST_SPARSE_FEATURES && storedPerRow() <= MOST_DENSITY * width;
@@ -88,12 +110,12 @@ public record Dataset(
         return values;
     }
 
-    /** Returns the examples of each partition, with dense rows. */
+    /** Returns one task per partition that reads and transforms its examples, always producing dense rows. */
     public List<Task<Examples>> tasks() {
         return tasks(false);
     }
 
-    /** Returns the examples of each partition, for a learner that takes both dense and sparse rows. */
+    /** Returns one task per partition, for a learner that accepts both dense and sparse rows. */
     public List<Task<Examples>> sparseTasks() {
         return tasks(isSparse());
     }
@@ -112,7 +134,7 @@ public record Dataset(
                 .toList();
     }
 
-    /** All examples in one task. */
+    /** Returns a single task that produces all examples, which must fit into one worker's memory. */
     public Task<Examples> whole() {
         return joined(tasks());
     }
@@ -122,14 +144,17 @@ public record Dataset(
     }
 
     /**
-     * The examples, dealt at random into so many shards. Each has the classes in the proportions of the whole, however the rows were
-     * sorted, and no shard has two rows more than another. Within a shard rows keep their order.
+     * Returns tasks that distribute the examples randomly among shards. Each shard has the class proportions of the
+     * dataset, regardless of how the rows are sorted. Shard sizes differ by at most one row, and rows keep their order
+     * within a shard.
+     *
+     * @param piles the number of shards, from 1 to the number of rows
      */
     public List<Task<Examples>> dealt(int piles, long seed) {
         return dealt(tasks(), piles, seed);
     }
 
-    /** Does the same as {@link #dealt}, for a learner that takes both dense and sparse rows. */
+    /** Returns shards like {@link #dealt}, for a learner that accepts both dense and sparse rows. */
     public List<Task<Examples>> sparseShards(int shards, long seed) {
         return dealt(sparseTasks(), shards, seed);
     }
@@ -150,14 +175,21 @@ public record Dataset(
                 .toList();
     }
 
-    /** Returns the column of times or groups by which it is split, if there is one. */
+    /** Returns the time or group column that controls splits, if the dataset has such a column. */
     public Optional<SplitKey> splitKey() {
         return traits.flatMap(DatasetTraits::splitKey);
     }
 
     /**
-     * Sets a share of the rows of each class aside, at random, but leaves one to learn from. If the dataset has times, it sets the
-     * latest rows aside instead, and if it has groups, whole groups.
+     * Splits the dataset into a training set and a test set without copying rows.
+     *
+     * <p>By default, the split is random and stratified, and leaves at least one training row in each class. If the
+     * dataset has a time column, the latest rows form the test set. If it has a group column, entire groups form the
+     * test set.
+     *
+     * @param testShare the fraction of rows to hold out, strictly between 0 and 1
+     * @param seed the random seed; equal seeds produce equal splits
+     * @throws LearnException if the fraction is out of range or either set would be empty
      */
     public Split split(double testShare, long seed) {
         requireShare(testShare);
@@ -171,9 +203,13 @@ public record Dataset(
     }
 
     /**
-     * Splits for cross-validation: each row is in the test of one, and each test has the classes in the proportions of the whole. If
-     * the dataset has groups, each test has whole groups instead. If it has times, the tests are consecutive periods, and each training
-     * has the rows before its test. A rare class may have no rows in a training.
+     * Returns the splits for k-fold cross-validation.
+     *
+     * <p>By default, folds are stratified and each row belongs to exactly one test set. With a group column, each test
+     * set consists of entire groups. With a time column, the test sets are consecutive periods and each training set
+     * contains the earlier rows. A rare class may be absent from a training set.
+     *
+     * @param folds the number of folds, from 2 to the number of rows
      */
     public List<Split> folds(int folds, long seed) {
         if (folds < 2 || folds > count()) {
@@ -201,7 +237,12 @@ public record Dataset(
         return before;
     }
 
-    /** A share of the rows of each class, rounded up. With the same seed a larger share has all rows of a smaller one. */
+    /**
+     * Returns a stratified random sample, rounding the size of each class up. For a fixed seed, a larger sample
+     * contains every smaller sample.
+     *
+     * @param share the fraction of rows to keep, greater than 0 and at most 1
+     */
     public Dataset sample(double share, long seed) {
         if (share == 1) {
             return this;
@@ -265,20 +306,23 @@ public record Dataset(
                 .toList();
     }
 
-    /** The same rows after one more step. */
+    /** Returns a dataset that applies one more fitted preprocessing step to the same stored rows. */
     public Dataset with(Transform next) {
         List<Transform> all =
                 Stream.concat(transforms.stream(), Stream.of(next)).toList();
         return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted, traits);
     }
 
-    /** For workers. */
+    /** Applies all transforms and returns dense rows. This method is public only so that workers can call it. */
     public Examples transformed(Examples examples) {
         Examples sparse = transformedSparsely(examples);
         return sparse.with(sparse.rows().dense());
     }
 
-    /** For workers. */
+    /**
+     * Applies all transforms and returns rows that may be sparse. This method is public only so that workers can call
+     * it.
+     */
     public Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
         for (Transform transform : transforms) {
@@ -287,12 +331,19 @@ public record Dataset(
         return examples.with(rows);
     }
 
-    /** Deletes the stored rows, also for the datasets that were split off. Graphs that have read them keep them. */
+    /**
+     * Deletes the stored rows, which also invalidates all splits and samples of this dataset. Graphs that have already
+     * read the rows keep them.
+     */
     public void delete(Session session) {
         partitions.stream().map(Partition::graph).distinct().map(GraphId::new).forEach(session::delete);
     }
 
-    /** Checks for whoever is to be fitted to it, who is named in the errors, as in "a forest". */
+    /**
+     * Returns a checker with which a learner validates its training data.
+     *
+     * @param learner the learner's name in error messages, such as "a forest"
+     */
     public Needs neededBy(String learner) {
         return new Needs(this, learner);
     }

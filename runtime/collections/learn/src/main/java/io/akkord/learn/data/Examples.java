@@ -10,14 +10,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with what is to be learnt of them. The arrays are shared, not copied: leave them alone.
+ * Holds rows in memory together with their labels and sample weights. Arrays are shared rather than copied, so do not
+ * modify them.
  *
- * @param classes what the labels stand for, if they are indices; in the partitions of a {@link Dataset} those of its target
- * @param labels for each row the index of its class, or a number; none if there is no target
- * @param weights how much each row counts; none if all count alike
+ * @param rows the features
+ * @param classes the class names in index order, which match the target's classes within a {@link Dataset}
+ * @param labels the class index or numeric label of each row, or an empty array for unlabeled rows
+ * @param weights the weight of each row, or an empty array if all weights are 1
  */
 public record Examples(Rows rows, List<String> classes, double[] labels, double[] weights) {
 
+    /** Creates examples, requiring the labels and weights to be empty or to have one element per row. */
     public Examples {
         classes = List.copyOf(classes);
         requireOneEach("labels", labels, rows);
@@ -31,15 +34,17 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
         }
     }
 
+    /** Creates examples without labels or weights. */
     public static Examples unlabelled(Rows rows) {
         return ofNumbers(rows, new double[0]);
     }
 
+    /** Creates regression examples with one numeric label per row. */
     public static Examples ofNumbers(Rows rows, double[] labels) {
         return new Examples(rows, List.of(), labels, new double[0]);
     }
 
-    /** With the name of each row's class; null or an empty name is a label that is missing. */
+    /** Creates classification examples with one class name per row. A null or empty name denotes a missing label. */
     public static Examples ofClasses(Rows rows, List<? extends @Nullable String> names) {
         Map<String, Integer> indices = new LinkedHashMap<>();
         double[] labels = names.stream()
@@ -50,7 +55,10 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
         return new Examples(rows, List.copyOf(indices.keySet()), labels, new double[0]);
     }
 
-    /** With labels that are given as numbers, whether they are meant as such or {@linkplain Target#nameOf name} classes. */
+    /**
+     * Creates examples from numeric labels, which are converted to {@linkplain Target#nameOf class names} if the target
+     * has classes.
+     */
     public static Examples of(Rows rows, Target target, double[] labels) {
         return target.hasClasses()
                 ? ofClasses(
@@ -61,29 +69,32 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
                 : ofNumbers(rows, labels);
     }
 
+    /** Returns a copy with the given sample weight for each row. */
     public Examples weighted(double[] each) {
         return new Examples(rows, classes, labels, each);
     }
 
-    /** The same labels and weights for other features. */
+    /** Returns examples with the given features and the same labels and weights. */
     public Examples with(Rows features) {
         return new Examples(features, classes, labels, weights);
     }
 
+    /** Returns the number of rows. */
     public int count() {
         return rows.count();
     }
 
+    /** Returns the sample weight of a row, which is 1 if the examples are unweighted. */
     public double weight(int row) {
         return weights.length == 0 ? 1 : weights[row];
     }
 
-    /** The index of the row's class; 0 where there are no classes. */
+    /** Returns the class index of a row, or 0 if there are no classes. */
     public int stratum(int row) {
         return classes.isEmpty() ? 0 : (int) labels[row];
     }
 
-    /** These rows, in this order. */
+    /** Returns the examples at the given row indices, in the order of the indices. */
     public Examples pick(int[] some) {
         return new Examples(rows.pick(some), classes, pick(labels, some), pick(weights, some));
     }
@@ -94,7 +105,7 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
                 : IntStream.of(some).mapToDouble(row -> values[row]).toArray();
     }
 
-    /** Those of one dataset, one after the other; there must be at least one. */
+    /** Concatenates a nonempty list of examples from the same dataset. */
     public static Examples joined(List<Examples> pieces) {
         if (pieces.size() == 1) {
             return pieces.get(0);

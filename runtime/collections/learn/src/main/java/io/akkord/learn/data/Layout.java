@@ -12,22 +12,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The features of each row: numbers, and texts that a preparation has yet to turn into numbers.
+ * Describes the numeric features and the string features of a row. String features must be encoded as numbers before
+ * most learners can use them.
  *
- * @param shape of the numbers: one axis, or channels, height and width of an image
- * @param names of the numbers; none if they go by their position, as {@code x0}, {@code x1} and so on
- * @param texts the names of the texts
- * @param times the numbers that came from dates or times, by name, each with its type: {@code DATE} or {@code TIMESTAMP} for seconds
- *     since 1970, and {@code TIME} for seconds since midnight
+ * @param shape the shape of the numeric features: one axis, or the channels, height and width of an image
+ * @param names the names of the numeric features, or an empty list for the positional names {@code x0}, {@code x1} and
+ *     so on
+ * @param texts the names of the string features
+ * @param times the original type of each temporal feature by name: {@code DATE} or {@code TIMESTAMP} for seconds since
+ *     1970, and {@code TIME} for seconds since midnight
  */
 public record Layout(
         List<Integer> shape, List<String> names, List<String> texts, @Added Optional<Map<String, String>> times) {
 
-    /** Makes a layout without dates or times. */
+    /** Creates a layout without temporal features. */
     public Layout(List<Integer> shape, List<String> names, List<String> texts) {
         this(shape, names, texts, Optional.empty());
     }
 
+    /**
+     * Creates a layout, rejecting an invalid shape, duplicate names, and a name count that does not match the shape.
+     */
     public Layout {
         shape = List.copyOf(shape);
         names = List.copyOf(names);
@@ -49,16 +54,17 @@ public record Layout(
                 });
     }
 
-    /** Numbers without names. */
+    /** Creates a layout of unnamed numeric features with the given shape. */
     public static Layout ofShape(int... shape) {
         return new Layout(IntStream.of(shape).boxed().toList(), List.of(), List.of());
     }
 
+    /** Creates a one-dimensional layout from the names of the numeric features and the string features. */
     public static Layout of(List<String> numbers, List<String> texts) {
         return new Layout(List.of(numbers.size()), numbers, texts);
     }
 
-    /** How many numbers a row has. */
+    /** Returns the number of numeric features in a row. */
     public int width() {
         return product(shape);
     }
@@ -67,22 +73,26 @@ public record Layout(
         return shape.stream().reduce(1, Math::multiplyExact);
     }
 
-    /** The name of a number, from 0. */
+    /** Returns the name of the numeric feature at a zero-based index. */
     public String name(int column) {
         return names.isEmpty() ? "x" + column : names.get(column);
     }
 
-    /** The names of all numbers, whether given or by position. */
+    /** Returns the names of all numeric features, using positional names if the features are unnamed. */
     public List<String> numbers() {
         return IntStream.range(0, width()).mapToObj(this::name).toList();
     }
 
-    /** Returns the type of a number that is among the {@link #times()}. */
+    /** Returns the original type of a feature in {@link #times()}, or empty if the feature is not temporal. */
     public Optional<String> timeType(String name) {
         return times.flatMap(types -> Optional.ofNullable(types.get(name)));
     }
 
-    /** Refuses rows of another layout, and names the first difference. Numbers without names fit any names. */
+    /**
+     * Checks that another layout has the same features in the same order. Unnamed numeric features match any names.
+     *
+     * @throws LearnException if the layouts differ; the message describes the first difference
+     */
     public void requireSameAs(Layout given) {
         boolean bothNamed = !names.isEmpty() && !given.names.isEmpty();
         boolean bothShaped = shape.size() > 1 && given.shape.size() > 1;

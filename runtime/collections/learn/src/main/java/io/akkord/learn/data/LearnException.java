@@ -2,13 +2,18 @@ package io.akkord.learn.data;
 
 import io.akkord.api.AkkordException;
 
-/** Data, a setting or a file of a model is refused; the message says why and what to do. */
+/**
+ * Reports invalid training data, an invalid hyperparameter, or an unusable model file. The message explains the cause
+ * and the remedy.
+ */
 public class LearnException extends AkkordException {
 
+    /** Creates an exception with the given message. */
     public LearnException(String message) {
         super(message);
     }
 
+    /** Creates an exception with the given message and cause. */
     public LearnException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -2,7 +2,10 @@ package io.akkord.learn.data;
 
 import java.util.List;
 
-/** What a learner asks of its data. Each method refuses data that lacks it, and says what to do. */
+/**
+ * Checks that a dataset meets a learner's requirements. Each method returns this checker for chaining, or throws a
+ * {@link LearnException} that suggests a remedy.
+ */
 public final class Needs {
 
     private final Dataset data;
@@ -13,7 +16,7 @@ public final class Needs {
         this.learner = learner;
     }
 
-    /** Features that are all numbers. */
+    /** Requires at least one numeric feature and no string features. */
     public Needs numbers() {
         List<String> texts = data.layout().texts();
         if (!texts.isEmpty()) {
@@ -26,7 +29,7 @@ public final class Needs {
         return this;
     }
 
-    /** No number that is missing. */
+    /** Requires that no numeric value is missing. */
     public Needs everyValue() {
         data.gap().ifPresent(gap -> {
             throw refusal("every value, but " + gap + "; fit it after Prepare.impute()");
@@ -34,7 +37,7 @@ public final class Needs {
         return this;
     }
 
-    /** Classes or numbers to learn, which must not be the same in all rows. */
+    /** Requires class labels or numeric labels that are not all equal. */
     public Needs labels() {
         if (data.target().kind() == Target.Kind.NONE) {
             throw refusal("labels, but the data has none; name its classes or its number");
@@ -50,7 +53,7 @@ public final class Needs {
         return this;
     }
 
-    /** Labels of one kind. */
+    /** Requires labels of the given kind that are not all equal. */
     public Needs labels(Target.Kind kind) {
         labels();
         if (data.target().kind() != kind) {
@@ -60,7 +63,7 @@ public final class Needs {
         return this;
     }
 
-    /** Rows that all count alike. */
+    /** Requires that the rows have no sample weights. */
     public Needs noWeights() {
         if (data.isWeighted()) {
             throw refusal("rows that count alike, but these have weights; leave them out");

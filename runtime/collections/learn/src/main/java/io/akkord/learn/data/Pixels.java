@@ -4,11 +4,18 @@ import io.akkord.image.raster.Raster;
 import java.util.Arrays;
 import java.util.List;
 
-/** How an image is a row: channel after channel, line after line, each sample from 0 to 1. */
+/**
+ * Converts between images and rows of features. A row stores pixel values from 0 to 1 in channel, height, width order.
+ *
+ * @param channels 1 for grayscale or 3 for RGB
+ * @param height the image height in pixels
+ * @param width the image width in pixels
+ */
 public record Pixels(int channels, int height, int width) {
 
     private static final double WHITE = 255;
 
+    /** Creates an image format, requiring 1 or 3 channels and positive dimensions. */
     public Pixels {
         if ((channels != 1 && channels != 3) || height < 1 || width < 1) {
             throw new LearnException("images are to have " + channels + " channels of " + width + " x " + height
@@ -16,7 +23,11 @@ public record Pixels(int channels, int height, int width) {
         }
     }
 
-    /** Refuses rows that are no images. */
+    /**
+     * Returns the image format that a layout describes.
+     *
+     * @throws LearnException if the layout does not consist of unnamed pixels with the channels first
+     */
     public static Pixels of(Layout layout) {
         List<Integer> shape = layout.shape();
         if (shape.size() != 3 || !layout.texts().isEmpty()) {
@@ -34,11 +45,12 @@ public record Pixels(int channels, int height, int width) {
         return new Pixels(shape.get(0), shape.get(1), shape.get(2));
     }
 
+    /** Returns the layout of rows in this image format. */
     public Layout layout() {
         return Layout.ofShape(channels, height, width);
     }
 
-    /** Of an image of this size; a grey one has the same in each channel. */
+    /** Converts an image of this size to a row. A grayscale image is repeated in every channel. */
     public double[] row(Raster image) {
         double[] row = new double[channels * height * width];
         Arrays.setAll(
@@ -47,6 +59,11 @@ public record Pixels(int channels, int height, int width) {
         return row;
     }
 
+    /**
+     * Converts a row to an image with 256 levels per channel.
+     *
+     * @throws LearnException if a value is outside the range 0 to 1
+     */
     public Raster image(double[] row) {
         byte[] samples = new byte[row.length];
         for (int at = 0; at < row.length; at++) {

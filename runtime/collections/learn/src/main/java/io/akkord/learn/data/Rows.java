@@ -12,12 +12,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The features of some rows, as a {@link Layout} describes them. The array is shared, not copied: leave it alone.
+ * Holds the features of a batch of rows in memory, in the order that a {@link Layout} describes. Custom steps, learners
+ * and models receive sparse rows only if they opt in. Arrays are shared rather than copied, so do not modify them.
  *
- * @param numbers row after row; NaN where a value is missing
- * @param texts column after column; empty strings where a value is missing
- * @param sparseIndex is present if the rows are sparse, so that only the numbers that it lists are given. Your own steps, learners
- *     and models get sparse rows only if they ask for them.
+ * <pre>{@code
+ * Rows numeric = Rows.of(new double[] {5.1, 3.5}, new double[] {6.2, Double.NaN});
+ * Rows mixed = new Rows(2, 1, new double[] {50, 120}, List.of(List.of("Ulm", "Berlin")));
+ * }</pre>
+ *
+ * @param count the number of rows
+ * @param width the number of numeric features per row
+ * @param numbers the numeric values in row-major order, with NaN for missing values
+ * @param texts one list per string feature, with empty strings for missing values
+ * @param sparseIndex the positions of the stored values if the rows are sparse, or empty for dense rows
  */
 public record Rows(
         int count, int width, double[] numbers, List<List<String>> texts, @Added Optional<SparseIndex> sparseIndex) {
@@ -25,11 +32,12 @@ public record Rows(
     /** Sparse rows are made dense in slices of so many numbers. */
     private static final int DENSE_SLICE = 1 << 20;
 
-    /** Makes dense rows. */
+    /** Creates dense rows from numeric values in row-major order and one list per string feature. */
     public Rows(int count, int width, double[] numbers, List<List<String>> texts) {
         this(count, width, numbers, texts, Optional.empty());
     }
 
+    /** Creates rows, rejecting values that do not match the row count, width or sparse index. */
     public Rows {
         texts = texts.stream().map(List::copyOf).toList();
         if (sparseIndex.isPresent()) {
@@ -44,12 +52,12 @@ public record Rows(
         }
     }
 
-    /** Numbers only, row after row. */
+    /** Creates dense rows from numeric values in row-major order, without copying the array. */
     public static Rows of(int count, int width, double[] numbers) {
         return new Rows(count, width, numbers, List.of());
     }
 
-    /** Numbers only, an array for each row. */
+    /** Creates dense rows by copying one array per row. All arrays must have the same length. */
     public static Rows of(double[]... rows) {
         int width = rows.length == 0 ? 0 : rows[0].length;
         double[] numbers = allocate(rows.length, width);
@@ -63,7 +71,11 @@ public record Rows(
         return of(rows.length, width, numbers);
     }
 
-    /** Room for the numbers of so many rows. */
+    /**
+     * Allocates an array for the values of {@code count} dense rows.
+     *
+     * @throws LearnException if the array would exceed 2 GiB
+     */
     public static double[] allocate(long count, int width) {
         if (count * width > Integer.MAX_VALUE / Double.BYTES) {
             throw new LearnException(
@@ -73,11 +85,12 @@ public record Rows(
         return new double[(int) count * width];
     }
 
+    /** Returns whether the rows use the sparse representation. */
     public boolean isSparse() {
         return sparseIndex.isPresent();
     }
 
-    /** Returns all numbers, row after row. For sparse rows, each call makes a dense copy. */
+    /** Returns all numeric values in row-major order. For sparse rows, each call creates a dense copy. */
     @Override
     public double[] numbers() {
         if (!isSparse()) {
@@ -90,27 +103,27 @@ public record Rows(
         return all;
     }
 
-    /** Returns the stored numbers, without copying them. {@link #start} and {@link #column} say where they belong. */
+    /** Returns the stored values without copying them. Use {@link #start} and {@link #column} to locate each value. */
     public double[] values() {
         return numbers;
     }
 
-    /** Returns the position of a row's first number among the {@link #values()}. The row ends where the next one starts. */
+    /** Returns the position of a row's first value in {@link #values()}. A row ends where the next row starts. */
     public int start(int row) {
         return isSparse() ? sparseIndex.get().starts()[row] : row * width;
     }
 
-    /** Returns the column of the number at a position among the {@link #values()}. */
+    /** Returns the column index of the value at a position in {@link #values()}. */
     public int column(int position) {
         return isSparse() ? sparseIndex.get().columns()[position] : position % width;
     }
 
-    /** Returns the same rows with all their zeros stored. */
+    /** Returns these rows in dense form, copying them only if they are sparse. */
     public Rows dense() {
         return isSparse() ? new Rows(count, width, numbers(), texts) : this;
     }
 
-    /** Returns the rows as dense ones; sparse rows come in slices of 8 MiB, each made when it is asked for. */
+    /** Returns these rows as a stream of dense batches. Sparse rows are converted lazily in slices of 8 MiB. */
     public Stream<Rows> denseSlices() {
         return isSparse()
                 ? slices(Math.max(1, DENSE_SLICE / Math.max(1, width))).map(Rows::dense)
@@ -123,6 +136,7 @@ public record Rows(
         }
     }
 
+    /** Returns the numeric value at a zero-based row and column. */
     public double at(int row, int column) {
         Objects.checkIndex(column, width);
         if (!isSparse()) {
@@ -132,7 +146,7 @@ public record Rows(
         return at < 0 ? 0 : numbers[at];
     }
 
-    /** A copy of the numbers of one row. */
+    /** Returns a dense copy of the numeric values of one row. */
     public double[] row(int row) {
         Objects.checkIndex(row, count);
         if (!isSparse()) {
@@ -143,7 +157,11 @@ public record Rows(
         return all;
     }
 
-    /** The square of the Euclidean distance from one of its rows to one of others of the same width. */
+    /**
+     * Returns the squared Euclidean distance between a row of this batch and a row of another batch of the same width.
+     *
+     * @throws LearnException if the result overflows
+     */
     public double squaredDistance(int row, Rows others, int other) {
         double sum = 0;
         if (isSparse() || others.isSparse()) {
@@ -172,7 +190,7 @@ public record Rows(
         return sum;
     }
 
-    /** These rows, in this order. */
+    /** Returns the rows at the given indices, in the order of the indices. */
     public Rows pick(int[] rows) {
         List<List<String>> words = texts.stream()
                 .map(column -> IntStream.of(rows).mapToObj(column::get).toList())
@@ -194,7 +212,7 @@ public record Rows(
         return new Rows(rows.length, width, picked, words);
     }
 
-    /** In their order, in pieces of at most so many rows, each made when it is asked for. */
+    /** Returns a lazy stream of consecutive batches with at most {@code most} rows each. */
     public Stream<Rows> slices(int most) {
         return count <= most
                 ? Stream.of(this)
@@ -203,7 +221,7 @@ public record Rows(
                                 .toArray()));
     }
 
-    /** One after the other; there must be at least one. */
+    /** Concatenates a nonempty list of batches. The result is sparse if any batch is sparse. */
     public static Rows joined(List<Rows> pieces) {
         Rows first = pieces.get(0);
         long count = pieces.stream().mapToLong(Rows::count).sum();
@@ -230,7 +248,11 @@ public record Rows(
         return new Rows(Math.toIntExact(count), first.width, all, words);
     }
 
-    /** Refuses rows with more or fewer features than the layout has, and infinite numbers. */
+    /**
+     * Checks that these rows are valid input for a layout.
+     *
+     * @throws LearnException if the number of features differs or a value is infinite
+     */
     public void requireFit(Layout layout) {
         if (texts.size() != layout.texts().size() || (count > 0 && width != layout.width())) {
             throw new LearnException("the rows have " + width + " numbers and " + texts.size() + " texts; give "
@@ -242,12 +264,12 @@ public record Rows(
         });
     }
 
-    /** Refuses missing numbers, for models that cannot do without. */
+    /** Throws a {@link LearnException} if any numeric value is missing. */
     public void requireComplete(Layout layout) {
         requireComplete(layout, column -> true);
     }
 
-    /** Refuses missing numbers in the columns that a model needs. */
+    /** Throws a {@link LearnException} if a value is missing in a column whose index satisfies the predicate. */
     public void requireComplete(Layout layout, IntPredicate isNeeded) {
         for (int at = 0; at < numbers.length; at++) {
             if (Double.isNaN(numbers[at]) && isNeeded.test(column(at))) {

@@ -1,10 +1,10 @@
 package io.akkord.learn.data;
 
 /**
- * Says where the stored values of sparse {@link Rows} belong, in the compressed sparse row (CSR) format. All other values are 0.
+ * Locates the stored values of sparse {@link Rows} in compressed sparse row (CSR) format. All other values are 0.
  *
- * @param starts for each row the position of its first stored value, and last the number of all stored values
- * @param columns for each stored value its column; they ascend within a row
+ * @param starts the position of each row's first stored value, followed by the total number of stored values
+ * @param columns the column index of each stored value, ascending within each row
  */
 public record SparseIndex(int[] starts, int[] columns) {
 

@@ -1,4 +1,9 @@
 package io.akkord.learn.data;
 
-/** Rows to fit a model to, and others to try it on. */
+/**
+ * Pairs a training set with a test set.
+ *
+ * @param training the rows to which a model is fitted
+ * @param test the held-out rows on which the model is evaluated
+ */
 public record Split(Dataset training, Dataset test) {}

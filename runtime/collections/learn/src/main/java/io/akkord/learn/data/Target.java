@@ -9,37 +9,46 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is to be predicted.
+ * Describes the label that a model predicts.
  *
- * @param classes their names, in the order of their indices; none unless the kind is {@link Kind#CLASSES}
+ * @param kind whether the label is a class, a number or absent
+ * @param name the name of the label
+ * @param classes the class names in index order, which are empty unless the kind is {@link Kind#CLASSES}
  */
 public record Target(Kind kind, String name, List<String> classes) {
 
-    /** Nothing: the rows are to be clustered, or predicted. */
+    /** Denotes the absence of a label, for rows that are only clustered or predicted. */
     public static final Target NONE = new Target(Kind.NONE, "", List.of());
 
-    /** Which kind of label a row has. */
+    /** Distinguishes classification, regression and unlabeled data. */
     public enum Kind {
+        /** Denotes classification, in which each label is a class. */
         CLASSES,
+        /** Denotes regression, in which each label is a number. */
         NUMBER,
+        /** Denotes unlabeled data. */
         NONE
     }
 
+    /** Creates a target with an immutable copy of the class names. */
     public Target {
         classes = List.copyOf(classes);
     }
 
-    /** Classification, into the classes that the data has. */
+    /** Creates a classification target whose classes will be determined from the data. */
     public static Target classes(String name) {
         return new Target(Kind.CLASSES, name, List.of());
     }
 
-    /** Regression. */
+    /** Creates a regression target with the given label name. */
     public static Target number(String name) {
         return new Target(Kind.NUMBER, name, List.of());
     }
 
-    /** What a class or a category is called that is given as a finite number: {@code 3}, {@code 0.25}, alike on every JDK. */
+    /**
+     * Formats a finite number as a class or category name, such as {@code 3} or {@code 0.25}. The result is the same on
+     * every JDK.
+     */
     public static String nameOf(double number) {
         return number == (long) number
                 ? Long.toString((long) number)
@@ -48,11 +57,16 @@ public record Target(Kind kind, String name, List<String> classes) {
                         .toPlainString();
     }
 
+    /** Returns whether this target is a classification target. */
     public boolean hasClasses() {
         return kind == Kind.CLASSES;
     }
 
-    /** Returns the same target with other names for its classes, in their order. */
+    /**
+     * Returns a copy with new class names in index order.
+     *
+     * @throws LearnException unless there is exactly one distinct name per class
+     */
     public Target withClasses(List<String> names) {
         int count = classes.size();
         if (names.size() != count) {
@@ -68,7 +82,11 @@ public record Target(Kind kind, String name, List<String> classes) {
         return new Target(kind, name, names);
     }
 
-    /** Returns the index of a class, and refuses a name that no class has. */
+    /**
+     * Returns the index of the class with the given name.
+     *
+     * @throws LearnException if there is no such class
+     */
     public int indexOf(String label) {
         int index = classes.indexOf(label);
         if (index < 0) {

@@ -1,25 +1,35 @@
 package io.akkord.learn.data;
 
-/** A fitted step of preparation: makes other features of each row. It is a record, as it travels and is saved with models. */
+/**
+ * Represents a fitted preprocessing step, which derives new features from each row. Implementations must be records,
+ * because transforms are sent to workers and saved with models.
+ */
 public interface Transform {
 
-    /** Of the rows that it gives. */
+    /** Returns the layout of the output rows. */
     Layout layout();
 
-    /** Gives as many rows, each made of the same one alone, and leaves its argument as it is. */
+    /** Transforms a batch without modifying it. Each output row must depend only on the corresponding input row. */
     Rows apply(Rows rows);
 
-    /** Whether no number is missing in what it gives, whatever it is given. */
+    /** Returns whether the output is free of missing numbers for every input. The default is false. */
     default boolean fills() {
         return false;
     }
 
-    /** Does the same as {@link #apply}, but takes dense or sparse rows, and may give sparse ones. */
+    /**
+     * Transforms dense or sparse rows, and may return sparse rows. The default implementation passes dense slices to
+     * {@link #apply}.
+     */
     default Rows applySparse(Rows rows) {
         return rows.isSparse() ? Rows.joined(rows.denseSlices().map(this::apply).toList()) : apply(rows);
     }
 
-    /** Estimates how many numbers {@link #applySparse} stores for a row, if its argument stores so many on average. */
+    /**
+     * Estimates the number of values that {@link #applySparse} stores per output row.
+     *
+     * @param given the average number of stored values per input row
+     */
     default double storedPerRow(double given) {
         return layout().width();
     }

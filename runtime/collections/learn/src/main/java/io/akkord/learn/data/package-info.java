@@ -1,4 +1,7 @@
-/** Examples to learn from: what they consist of, where they lie, and how they are split. Immutable, for any thread. */
+/**
+ * Defines datasets, their features and labels, and their splits. These values can be shared between threads as long as
+ * their arrays are not modified.
+ */
 @NullMarked
 package io.akkord.learn.data;
 

@@ -14,15 +14,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which class was taken for which. A share of nothing is 0.
+ * Counts how often each true class was predicted as each class. Ratios with a denominator of 0 are reported as 0.
+ * Arrays are shared rather than copied, so do not modify them.
  *
- * @param cells for each true class the weight of the rows that were predicted as each class; shared, so leave it alone
+ * @param classes the class names in index order
+ * @param cells the total weights in row-major order, with one row per true class and one column per predicted class
  */
 public record ConfusionMatrix(List<String> classes, double[] cells) {
     static final ConfusionMatrix NONE = new ConfusionMatrix(List.of(), new double[0]);
 
     private static final int MOST_CLASSES = 2000;
 
+    /** Creates a matrix with an immutable copy of the class names. */
     public ConfusionMatrix {
         classes = List.copyOf(classes);
     }
@@ -50,27 +53,27 @@ public record ConfusionMatrix(List<String> classes, double[] cells) {
         return new ConfusionMatrix(classes, sums);
     }
 
-    /** How many rows of one class were predicted as another, or their weight. */
+    /** Returns the number of rows, or their total weight, with the given true class and predicted class. */
     public double count(String actual, String predicted) {
         return at(index(actual), index(predicted));
     }
 
-    /** The share of the rows predicted as this class that are of it. */
+    /** Returns the fraction of the predictions of a class that are correct. */
     public double precision(String label) {
         return share(count(label, label), predicted(index(label)));
     }
 
-    /** The share of the rows of this class that were predicted as it. */
+    /** Returns the fraction of the rows of a class that were predicted correctly. */
     public double recall(String label) {
         return share(count(label, label), actual(index(label)));
     }
 
-    /** The harmonic mean of precision and recall. */
+    /** Returns the harmonic mean of the precision and the recall of a class. */
     public double f1(String label) {
         return share(2 * count(label, label), actual(index(label)) + predicted(index(label)));
     }
 
-    /** As a picture, with a row for each true class; the darker a cell, the more of its row it has. */
+    /** Returns an SVG heat map with one row per true class. Darker cells hold a larger fraction of their row. */
     public String svg() {
         return ConfusionPicture.of(this);
     }
@@ -133,7 +136,7 @@ public record ConfusionMatrix(List<String> classes, double[] cells) {
         return String.format(Locale.ROOT, weight == Math.rint(weight) || weight >= 100 ? "%.0f" : "%.3g", weight);
     }
 
-    /** A row for each true class, a column for each predicted one. */
+    /** Returns a text table with one row per true class and one column per predicted class. */
     @Override
     public String toString() {
         List<List<String>> lines = new ArrayList<>();

@@ -9,8 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** How a learner does on rows that it has not seen: it is fitted once for each fold, to all rows but those of the fold. */
+/**
+ * Estimates how well a learner generalizes. For each fold, the learner is fitted to the fold's training set and
+ * evaluated on its test set. Preprocessing steps within the learner are refitted in every fold.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * CrossValidation result = akkord.compute(CrossValidation.of(Forest.ofTrees(100), data, 5));
+ * System.out.println(result.mean(Metric.ACCURACY));
+ * }</pre>
+ *
+ * @param folds the evaluation of each fold
+ */
 public record CrossValidation(List<Evaluation> folds) {
+    /** Creates a result from a nonempty list of fold evaluations. */
     public CrossValidation {
         folds = List.copyOf(folds);
         if (folds.isEmpty()) {
@@ -18,20 +30,28 @@ public record CrossValidation(List<Evaluation> folds) {
         }
     }
 
-    /** By {@code data.folds(folds, 0)}. All folds are trained side by side. */
+    /**
+     * Returns a task that cross-validates a learner on {@code data.folds(folds, 0)}. The folds are trained
+     * concurrently.
+     */
     public static Task<CrossValidation> of(Learner learner, Dataset data, int folds) {
         return of(learner, data.folds(folds, 0));
     }
 
+    /** Returns a task that cross-validates a learner on the given splits. */
     public static Task<CrossValidation> of(Learner learner, List<Split> splits) {
         return of(learner, splits, new Scorer[0]);
     }
 
-    /** Also computes these metrics in each fold, as {@link Evaluation#of(Task, Dataset, Scorer...)} does. */
+    /**
+     * Returns a cross-validation task that also computes the given metrics, as
+     * {@link Evaluation#of(Task, Dataset, Scorer...)} does.
+     */
     public static Task<CrossValidation> of(Learner learner, Dataset data, int folds, Scorer... further) {
         return of(learner, data.folds(folds, 0), further);
     }
 
+    /** Returns a task that cross-validates a learner on the given splits and also computes the given metrics. */
     public static Task<CrossValidation> of(Learner learner, List<Split> splits, Scorer... further) {
         return Task.gather(splits.stream()
                         .map(split -> Evaluation.of(learner.fit(split.training()), split.test(), further))
@@ -39,24 +59,27 @@ public record CrossValidation(List<Evaluation> folds) {
                 .map(CrossValidation::of);
     }
 
-    /** For workers. */
+    /** Collects the fold evaluations into a result. This method is public only so that workers can call it. */
     public static CrossValidation of(List<Evaluation> folds) {
         return new CrossValidation(folds);
     }
 
-    /** One for each fold. */
+    /** Returns the value of a metric in each fold, in fold order. */
     public List<Double> scores(Metric metric) {
         return scores((Scorer) metric);
     }
 
+    /** Returns the value of a metric in each fold, in fold order. */
     public List<Double> scores(Scorer metric) {
         return folds.stream().map(metric::of).toList();
     }
 
+    /** Returns the unweighted mean of a metric over the folds. */
     public double mean(Metric metric) {
         return meanOf(metric::of);
     }
 
+    /** Returns the unweighted mean of a metric over the folds. */
     public double mean(Scorer metric) {
         return meanOf(metric::of);
     }
@@ -65,11 +88,12 @@ public record CrossValidation(List<Evaluation> folds) {
         return folds.stream().mapToDouble(score).average().orElseThrow();
     }
 
-    /** The standard deviation of the scores. */
+    /** Returns the population standard deviation of a metric over the folds. */
     public double spread(Metric metric) {
         return spreadOf(metric::of);
     }
 
+    /** Returns the population standard deviation of a metric over the folds. */
     public double spread(Scorer metric) {
         return spreadOf(metric::of);
     }
@@ -83,7 +107,10 @@ public record CrossValidation(List<Evaluation> folds) {
                 .orElseThrow());
     }
 
-    /** Of the rows of all folds together, for a confusion matrix or curves. */
+    /**
+     * Returns one evaluation of the test rows of all folds, for example to obtain a confusion matrix. The result omits
+     * metrics that are computed only on request.
+     */
     public Evaluation pooled() {
         return folds.stream().reduce(Evaluation::plus).orElseThrow();
     }

@@ -10,9 +10,12 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * How well the probability of one class tells its rows from the rest, at each threshold.
+ * Holds the ROC and precision-recall curve of one class against all other classes. Use the curve to choose a decision
+ * threshold.
  *
- * @param loss what the rows of this class add to the log loss
+ * @param label the name of the positive class
+ * @param loss the weighted sum that the rows of this class contribute to the log loss
+ * @param histogram the weights of positive and negative rows by predicted probability
  */
 public record Curve(String label, double loss, Histogram histogram) {
     private static final int BINS_OF_ALL_CLASSES = 1 << 17;
@@ -21,7 +24,13 @@ public record Curve(String label, double loss, Histogram histogram) {
     /** Keeps the loss of a row finite. */
     private static final double LEAST_PROBABILITY = Math.ulp(1.0);
 
-    /** What a threshold gives, as shares. */
+    /**
+     * Holds the rates at one decision threshold, each between 0 and 1.
+     *
+     * @param falsePositiveRate the fraction of negative rows that are predicted as positive
+     * @param recall the fraction of positive rows that are predicted as positive
+     * @param precision the fraction of positive predictions that are correct
+     */
     public record Point(double falsePositiveRate, double recall, double precision) {}
 
     static Curve of(int label, double[] probabilities, Examples truth) {
@@ -44,7 +53,10 @@ public record Curve(String label, double loss, Histogram histogram) {
         return new Curve(label, loss + other.loss, histogram.plus(other.histogram));
     }
 
-    /** From the threshold that no row reaches down to the one that all do. */
+    /**
+     * Returns the points by descending threshold, from a threshold that no row reaches to a threshold that every row
+     * reaches.
+     */
     public List<Point> points() {
         double positives = DoubleStream.of(histogram.positive()).sum();
         double negatives = DoubleStream.of(histogram.negative()).sum();
@@ -59,7 +71,10 @@ public record Curve(String label, double loss, Histogram histogram) {
         return points;
     }
 
-    /** Returns the threshold of each of the {@link #points()}: rows with at least this probability count as the class. The first is infinite. */
+    /**
+     * Returns the threshold of each of the {@link #points()}, starting with infinity. A row counts as positive if its
+     * probability is at least the threshold.
+     */
     public List<Double> thresholds() {
         int bins = histogram.keys().length;
         return IntStream.rangeClosed(0, bins)
@@ -67,17 +82,29 @@ public record Curve(String label, double loss, Histogram histogram) {
                 .toList();
     }
 
-    /** Returns the threshold with the best precision among those that give at least this recall. */
+    /**
+     * Returns the threshold that maximizes precision while reaching at least the given recall.
+     *
+     * @throws LearnException if no threshold qualifies
+     */
     public double thresholdForRecall(double least) {
         return best("a recall of " + least, point -> point.recall >= least ? point.precision : 0);
     }
 
-    /** Returns the threshold with the best recall among those that give at least this precision. */
+    /**
+     * Returns the threshold that maximizes recall while reaching at least the given precision.
+     *
+     * @throws LearnException if no threshold qualifies
+     */
     public double thresholdForPrecision(double least) {
         return best("a precision of " + least, point -> point.precision >= least ? point.recall : 0);
     }
 
-    /** Returns the threshold that gives the class its best F1. */
+    /**
+     * Returns the threshold that maximizes the F1 score of the class.
+     *
+     * @throws LearnException if no threshold has a positive F1 score
+     */
     public double thresholdForBestF1() {
         return best("an F1 above 0", point -> point.precision * point.recall / (point.precision + point.recall));
     }
@@ -99,13 +126,16 @@ public record Curve(String label, double loss, Histogram histogram) {
                                 + " on these rows; ask for less, or give more rows of the class")));
     }
 
-    /** The chance that a row of the class has a higher probability than another row; NaN unless there are both. */
+    /**
+     * Returns the area under the ROC curve, which is the probability that a positive row ranks above a negative row.
+     * The result is NaN unless both kinds of rows occur.
+     */
     public double rocAuc() {
         return sum((before, point) ->
                 (point.falsePositiveRate - before.falsePositiveRate) * (point.recall + before.recall) / 2);
     }
 
-    /** The area under the steps of precision over recall. */
+    /** Returns the average precision, which is the area under the precision-recall step function. */
     public double averagePrecision() {
         return sum((before, point) -> (point.recall - before.recall) * point.precision);
     }

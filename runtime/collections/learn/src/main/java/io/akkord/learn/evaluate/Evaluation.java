@@ -17,14 +17,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How a model did on some rows, each counted by its weight. It consists of sums, so its size does not grow with the rows. A metric that
- * does not fit the model is a {@link LearnException}; one that the rows leave undefined is NaN.
+ * Holds the metrics of a model on a test set, with each row counted by its sample weight.
  *
- * @param target with the classes of the model, then those that only the rows have
- * @param confusion without classes if the target is a number
- * @param curves one for each class; none if the model gives no probabilities
- * @param residuals of no weight if the target has classes
- * @param scores by name, those of the metrics that are computed only if they are named when the evaluation is made
+ * <p>An evaluation stores aggregates, so its size is bounded regardless of the number of rows. Requesting a metric that
+ * does not apply to the model throws a {@link LearnException}. A metric that is undefined for the test rows is NaN.
+ * {@code toString} returns a report of all available metrics.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Split split = data.split(0.2, 1);
+ * Task<Model> model = Forest.ofTrees(100).fit(split.training());
+ * double accuracy = akkord.compute(Evaluation.of(model, split.test())).accuracy();
+ * }</pre>
+ *
+ * @param target the target, with the model's classes followed by classes that occur only in the test rows
+ * @param count the number of test rows
+ * @param confusion the confusion matrix, which is empty for regression
+ * @param curves one curve per class, or an empty list if the model has no probabilities
+ * @param residuals the regression error sums, which have a weight of 0 for classification
+ * @param scores the values of explicitly requested metrics by name
  */
 public record Evaluation(
         Target target,
@@ -35,25 +46,34 @@ public record Evaluation(
         @Added Optional<Map<String, Double>> scores) {
     static final int FAN_IN = 8;
 
+    /** Creates an evaluation with immutable copies of the curves and scores. */
     public Evaluation {
         curves = List.copyOf(curves);
         scores = scores.map(all -> Collections.unmodifiableMap(new TreeMap<>(all)));
     }
 
+    /** Creates an evaluation without explicitly requested metrics. */
     public Evaluation(Target target, long count, ConfusionMatrix confusion, List<Curve> curves, Residuals residuals) {
         this(target, count, confusion, curves, residuals, Optional.empty());
     }
 
-    /** Predicts each partition where it lies. Features and classes are matched by name, and further features are ignored. */
+    /**
+     * Returns a task that evaluates a model on a labeled dataset, one partition at a time. Features and classes are
+     * matched by name, and additional features are ignored.
+     */
     public static Task<Evaluation> of(Task<Model> model, Dataset test) {
         return of(model, test, new Scorer[0]);
     }
 
+    /** Returns a task that evaluates an already fitted model, like {@link #of(Task, Dataset)}. */
     public static Task<Evaluation> of(Model model, Dataset test) {
         return of(Task.literal(model), test);
     }
 
-    /** Also computes these metrics. The pinball loss, the Poisson deviance and your own metrics are available only in this way. */
+    /**
+     * Returns an evaluation task that also computes the given metrics. The pinball loss, the Poisson deviance and
+     * custom metrics are available only if you request them here.
+     */
     public static Task<Evaluation> of(Task<Model> model, Dataset test, Scorer... further) {
         Task<Judge> judge = Task.literal(Judge.of(test));
         Scoring scoring = Scoring.of(test.target(), further);
@@ -67,11 +87,16 @@ public record Evaluation(
                 : direct;
     }
 
+    /** Returns a task that evaluates an already fitted model and also computes the given metrics. */
     public static Task<Evaluation> of(Model model, Dataset test, Scorer... further) {
         return of(Task.literal(model), test, further);
     }
 
-    /** Returns the evaluation of the rows of both, without their {@link #scores()}. */
+    /**
+     * Returns the combined evaluation of two test sets, without their {@link #scores()}.
+     *
+     * @throws LearnException if the evaluations differ in their targets or their number of curves
+     */
     public Evaluation plus(Evaluation other) {
         if (!target.equals(other.target) || curves.size() != other.curves.size()) {
             throw new LearnException("one evaluation is of " + target + " with " + curves.size()
@@ -85,37 +110,45 @@ public record Evaluation(
                 target, count + other.count, confusion.plus(other.confusion), both, residuals.plus(other.residuals));
     }
 
-    /** The share of rows whose class was predicted. */
+    /** Returns the fraction of rows whose class was predicted correctly. */
     public double accuracy() {
         return classes(Metric.ACCURACY).accuracy();
     }
 
-    /** The mean recall of the classes that the rows have. */
+    /** Returns the mean recall of the classes that occur in the test rows. */
     public double balancedAccuracy() {
         return classes(Metric.BALANCED_ACCURACY).balancedAccuracy();
     }
 
-    /** The mean over the classes that occur or are predicted; that of one class is told by {@link #confusion()}. */
+    /**
+     * Returns the macro-averaged precision over all classes that occur or are predicted. {@link #confusion()} provides
+     * per-class values.
+     */
     public double precision() {
         return classes(Metric.PRECISION).mean(confusion::precision);
     }
 
-    /** A mean, as {@link #precision()}. */
+    /** Returns the macro-averaged recall over all classes that occur or are predicted. */
     public double recall() {
         return classes(Metric.RECALL).mean(confusion::recall);
     }
 
-    /** A mean, as {@link #precision()}. */
+    /** Returns the macro-averaged F1 score over all classes that occur or are predicted. */
     public double f1() {
         return classes(Metric.F1).mean(confusion::f1);
     }
 
-    /** The mean of the negative logarithm of the probability of the true class. */
+    /**
+     * Returns the mean negative logarithm of the probability of the true class. The model must provide probabilities.
+     */
     public double logLoss() {
         return curves(Metric.LOG_LOSS).stream().mapToDouble(Curve::loss).sum() / confusion.total();
     }
 
-    /** The area under the ROC curve; with more than two classes the mean of each that the rows have against the rest. */
+    /**
+     * Returns the area under the ROC curve. With more than two classes, the result is the one-vs-rest mean over the
+     * classes in the test rows.
+     */
     public double rocAuc() {
         return telling(Metric.ROC_AUC).stream()
                 .mapToDouble(Curve::rocAuc)
@@ -123,34 +156,37 @@ public record Evaluation(
                 .orElse(Double.NaN);
     }
 
-    /** The root of the mean squared error. */
+    /** Returns the root mean squared error of a regression model. */
     public double rmse() {
         return Math.sqrt(numbers(Metric.RMSE).squared() / residuals.weight());
     }
 
-    /** The mean absolute error. */
+    /** Returns the mean absolute error of a regression model. */
     public double mae() {
         return numbers(Metric.MAE).absolute() / residuals.weight();
     }
 
-    /** The share of the labels' variance that is explained: 1 at best, 0 for predicting their mean. */
+    /**
+     * Returns the coefficient of determination, which is 1 for perfect predictions and 0 for always predicting the
+     * mean. The result is NaN if all labels are equal.
+     */
     public double rSquared() {
         return numbers(Metric.R_SQUARED).variation() == 0
                 ? Double.NaN
                 : 1 - residuals.squared() / residuals.variation();
     }
 
-    /** Returns the curve of one class against the rest, from which a threshold can be chosen. */
+    /** Returns the one-vs-rest curve of a class, from which you can choose a decision threshold. */
     public Curve curve(String label) {
         return curves(Metric.ROC_AUC).get(target.indexOf(label));
     }
 
-    /** The curves that {@link #rocAuc()} is the mean of, as a picture. */
+    /** Returns an SVG plot of the ROC curves that {@link #rocAuc()} averages. */
     public String rocSvg() {
         return CurvePicture.roc(telling(Metric.ROC_AUC));
     }
 
-    /** Precision over recall of each class that the rows have, as a picture. */
+    /** Returns an SVG plot of the precision-recall curve of each class in the test rows. */
     public String precisionRecallSvg() {
         return CurvePicture.precisionRecall(defined(curves(Metric.ROC_AUC)));
     }
@@ -183,7 +219,7 @@ public record Evaluation(
         return curves;
     }
 
-    /** The metrics that it has. */
+    /** Returns the {@link Metric} constants that are available in this evaluation. */
     public List<Metric> metrics() {
         return Stream.of(Metric.values())
                 .filter(metric -> metric.fits(target) && !(metric.needsProbabilities() && curves.isEmpty()))

@@ -7,12 +7,16 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * The weights of positive and negative rows by probability, in bounded memory. Each probability has a bin of its own until there are too
- * many; then all lose their last bits, as few as will do. So the bins do not depend on how the rows were cut into partitions, and are
- * finest near 0 and 1, where a good model puts most rows.
+ * Accumulates the weights of positive and negative rows by predicted probability in bounded memory.
  *
- * @param dropped how many bits the keys have lost; at 0 it is exact
- * @param keys ascending with the probabilities
+ * <p>Each distinct probability has its own bin until the bin limit is reached. Beyond the limit, all probabilities lose
+ * as few low-order bits as necessary. The bins therefore do not depend on partitioning, and are finest near 0 and 1.
+ *
+ * @param mostBins the maximum number of bins
+ * @param dropped the number of discarded bits, which is 0 for an exact histogram
+ * @param keys the bin keys in order of ascending probability
+ * @param positive the weight of the positive rows in each bin
+ * @param negative the weight of the negative rows in each bin
  */
 public record Histogram(int mostBins, int dropped, long[] keys, double[] positive, double[] negative) {
     private static final long HALF = Double.doubleToLongBits(0.5);

@@ -12,19 +12,31 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * One number for how good a model is; {@link Evaluation} says what each means. {@link #PRECISION}, {@link #RECALL} and {@link #F1} are
- * macro averages, also of two classes. The static methods give further metrics, such as those of one class.
+ * Lists the standard metrics for cross-validation, feature importance and hyperparameter search.
+ *
+ * <p>{@link #PRECISION}, {@link #RECALL} and {@link #F1} are macro averages, even for binary classification. The static
+ * methods create per-class metrics, additional losses and custom metrics.
  */
 public enum Metric implements Scorer {
+    /** Selects the {@linkplain Evaluation#accuracy() fraction of correct predictions}. */
     ACCURACY("accuracy", Target.Kind.CLASSES, Evaluation::accuracy),
+    /** Selects the {@linkplain Evaluation#balancedAccuracy() mean recall of the classes in the test rows}. */
     BALANCED_ACCURACY("balanced accuracy", Target.Kind.CLASSES, Evaluation::balancedAccuracy),
+    /** Selects the {@linkplain Evaluation#precision() macro-averaged precision}. */
     PRECISION("precision", Target.Kind.CLASSES, Evaluation::precision),
+    /** Selects the {@linkplain Evaluation#recall() macro-averaged recall}. */
     RECALL("recall", Target.Kind.CLASSES, Evaluation::recall),
+    /** Selects the {@linkplain Evaluation#f1() macro-averaged F1 score}. */
     F1("F1", Target.Kind.CLASSES, Evaluation::f1),
+    /** Selects the {@linkplain Evaluation#logLoss() log loss}, for which lower values are better. */
     LOG_LOSS("log loss", Target.Kind.CLASSES, Evaluation::logLoss),
+    /** Selects the {@linkplain Evaluation#rocAuc() area under the ROC curve}. */
     ROC_AUC("ROC AUC", Target.Kind.CLASSES, Evaluation::rocAuc),
+    /** Selects the root mean squared error, for which lower values are better. */
     RMSE("RMSE", Target.Kind.NUMBER, Evaluation::rmse),
+    /** Selects the mean absolute error, for which lower values are better. */
     MAE("MAE", Target.Kind.NUMBER, Evaluation::mae),
+    /** Selects the {@linkplain Evaluation#rSquared() coefficient of determination}. */
     R_SQUARED("R squared", Target.Kind.NUMBER, Evaluation::rSquared);
 
     private final String title;
@@ -37,58 +49,68 @@ public enum Metric implements Scorer {
         this.value = value;
     }
 
-    /** Accuracy for classes, R squared for a number. */
+    /** Returns the default metric for a target: accuracy for classification and R squared for regression. */
     public static Metric usualFor(Target target) {
         return target.hasClasses() ? ACCURACY : R_SQUARED;
     }
 
-    /** Returns the precision of one class. */
+    /** Returns a scorer for the precision of one class. */
     public static Scorer precision(String label) {
         return new ClassScorer(ClassScorer.Measure.PRECISION, label);
     }
 
-    /** Returns the recall of one class. */
+    /** Returns a scorer for the recall of one class. */
     public static Scorer recall(String label) {
         return new ClassScorer(ClassScorer.Measure.RECALL, label);
     }
 
-    /** Returns the F1 of one class. */
+    /** Returns a scorer for the F1 score of one class. */
     public static Scorer f1(String label) {
         return new ClassScorer(ClassScorer.Measure.F1, label);
     }
 
-    /** Returns the average precision of one class. */
+    /** Returns a scorer for the average precision of one class. */
     public static Scorer averagePrecision(String label) {
         return new ClassScorer(ClassScorer.Measure.AVERAGE_PRECISION, label);
     }
 
-    /** Returns the mean of the average precisions of the classes that the rows have, also if these are two. */
+    /**
+     * Returns a scorer for the mean average precision of all classes in the test rows, even if there are only two
+     * classes.
+     */
     public static Scorer macroAveragePrecision() {
         return new MacroAveragePrecision();
     }
 
-    /** Returns the mean pinball loss for predictions of a quantile. It must be named when the evaluation is made. */
+    /**
+     * Returns a scorer for the mean pinball loss at a quantile from 0 to 1. Pass the scorer to {@code Evaluation.of} to
+     * compute it.
+     */
     public static Scorer pinballLoss(double quantile) {
         Require.that(quantile >= 0 && quantile <= 1, "the quantile", quantile, "a number from 0 to 1");
         return new MeanLoss.Pinball(quantile);
     }
 
-    /** Returns the mean Poisson deviance. It must be named when the evaluation is made. */
+    /** Returns a scorer for the mean Poisson deviance. Pass the scorer to {@code Evaluation.of} to compute it. */
     public static Scorer poissonDeviance() {
         return new MeanLoss.Poisson();
     }
 
     /**
-     * Returns a metric of your own, of which more is better. It must be named when the evaluation is made.
+     * Returns a custom metric for which higher values are better. Pass the scorer to {@code Evaluation.of} to compute
+     * it.
      *
-     * @param function is called in one task with the labels and weights of all test rows, without their features, and with their
-     *     predictions. A class has the same index in both. It must not change their arrays.
+     * <p>The function runs in one task and receives the labels, weights and predictions of all test rows, but not their
+     * features. Labels and predictions use the same class indices.
+     *
+     * @param name the name of the metric in reports
+     * @param function the scoring function, which must not modify the arrays that it receives
      */
     public static Scorer score(String name, Operation2<Examples, Predictions, Double> function) {
         return new CustomScorer(name, false, Portable.of(function));
     }
 
-    /** Does the same as {@link #score} for a metric of which less is better. */
+    /** Returns a custom metric like {@link #score}, for which lower values are better. */
     public static Scorer loss(String name, Operation2<Examples, Predictions, Double> function) {
         return new CustomScorer(name, true, Portable.of(function));
     }
@@ -98,13 +120,13 @@ public enum Metric implements Scorer {
         return value.applyAsDouble(evaluation);
     }
 
-    /** A score with the sign that makes more better: negative for losses and errors. */
+    /** Returns the score with a sign that makes higher values better, negating losses and errors. */
     @Override
     public double merit(double score) {
         return this == LOG_LOSS || this == RMSE || this == MAE ? -score : score;
     }
 
-    /** Refuses a target that it says nothing about. */
+    /** Throws a {@link LearnException} if this metric does not apply to the target. */
     @Override
     public void requireFit(Target target) {
         requireKind(this, kind, target);
@@ -126,7 +148,9 @@ public enum Metric implements Scorer {
         return this == LOG_LOSS || this == ROC_AUC;
     }
 
-    /** A score as people read it: four decimals, or four digits where it is tiny. */
+    /**
+     * Formats a score with four decimal places, or in scientific notation if its magnitude is nonzero and below 0.001.
+     */
     public static String text(double score) {
         return String.format(Locale.ROOT, score != 0 && Math.abs(score) < 0.001 ? "%.3e" : "%.4f", score);
     }

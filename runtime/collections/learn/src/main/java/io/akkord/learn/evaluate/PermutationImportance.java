@@ -20,43 +20,57 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each feature is worth to any model: how much its score suffers when the feature's values are shuffled among the rows.
+ * Measures how much a model's score deteriorates when the values of one feature are shuffled among the rows. The method
+ * works with any model, and with both numeric and string features.
  *
- * @param metric is null if there is a scorer
- * @param scorer is present for another score than a constant of {@link Metric}
+ * @param metric the metric to measure, or null if {@code scorer} is present
+ * @param repeats the number of shuffles per feature
+ * @param seed the random seed for the shuffles
+ * @param scorer the score to measure if it is not a {@link Metric} constant
  */
 public record PermutationImportance(@Nullable Metric metric, int repeats, long seed, @Added Optional<Scorer> scorer) {
     /** Values are shuffled within a pile, and in a small one too many would stay where they are. */
     private static final int LEAST_ROWS_A_PILE = 100;
 
+    /** Creates the settings, requiring at least one repeat. */
     public PermutationImportance {
         if (repeats < 1) {
             throw new LearnException("there are to be " + repeats + " repeats; give 1 or more");
         }
     }
 
+    /** Creates the settings for a standard metric. */
     public PermutationImportance(Metric metric, int repeats, long seed) {
         this(metric, repeats, seed, Optional.empty());
     }
 
-    /** With five shuffles of each feature. */
+    /** Creates settings that measure the given score with five shuffles per feature. */
     public static PermutationImportance by(Metric metric) {
         return new PermutationImportance(metric, 5, 0);
     }
 
+    /** Creates settings that measure the given score with five shuffles per feature. */
     public static PermutationImportance by(Scorer scorer) {
         return scorer instanceof Metric plain ? by(plain) : new PermutationImportance(null, 5, 0, Optional.of(scorer));
     }
 
+    /**
+     * Returns a copy with the given number of shuffles per feature ({@code n_repeats} in scikit-learn). The default is
+     * 5.
+     */
     public PermutationImportance withRepeats(int value) {
         return new PermutationImportance(metric, value, seed, scorer);
     }
 
+    /** Returns a copy with the given seed for the shuffles. The default is 0. */
     public PermutationImportance withSeed(long value) {
         return new PermutationImportance(metric, repeats, value, scorer);
     }
 
-    /** By how much the score gets worse without each number and text, the greatest first; about 0 for one that does not matter. */
+    /**
+     * Returns a task that maps each feature name to the mean deterioration of the score, in descending order. An
+     * irrelevant feature has a value near 0.
+     */
     public Task<Map<String, Double>> of(Task<Model> model, Dataset test) {
         Task<Judge> judge = Task.literal(Judge.of(test));
         if (scorer.isEmpty()) {
@@ -104,7 +118,7 @@ public record PermutationImportance(@Nullable Metric metric, int repeats, long s
                 Task.reduce(parts, Evaluation.FAN_IN, Permutation::plusTallies));
     }
 
-    /** For workers. */
+    /** Ranks the features by their scores after shuffling. This method is public only so that workers can call it. */
     public Map<String, Double> rank(Judge judge, Evaluation whole, List<Double> shuffled) {
         List<String> features = FeatureMatch.features(judge.layout());
         Scorer used = used();

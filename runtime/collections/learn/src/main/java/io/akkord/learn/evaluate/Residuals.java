@@ -3,12 +3,13 @@ package io.akkord.learn.evaluate;
 import io.akkord.learn.data.Examples;
 
 /**
- * Weighted sums over labels that are numbers, and over the errors of their predictions.
+ * Holds the weighted sums from which regression metrics are calculated.
  *
- * @param mean of the labels
- * @param variation the squares of their distances from it
- * @param squared the squares of the errors
- * @param absolute the errors without sign
+ * @param weight the total weight of the rows
+ * @param mean the mean label
+ * @param variation the sum of the squared deviations of the labels from their mean
+ * @param squared the sum of the squared prediction errors
+ * @param absolute the sum of the absolute prediction errors
  */
 public record Residuals(double weight, double mean, double variation, double squared, double absolute) {
     static final Residuals NONE = new Residuals(0, 0, 0, 0, 0);

@@ -1,4 +1,7 @@
-/** How good a model is: metrics, cross-validation, importance of features, and pictures. Values, for any thread. */
+/**
+ * Evaluates models with metrics, cross-validation, permutation importance and SVG plots. Results can be shared between
+ * threads.
+ */
 @NullMarked
 package io.akkord.learn.evaluate;
 

@@ -15,15 +15,20 @@ import java.io.IOException;
 import java.util.stream.DoubleStream;
 
 /**
- * Scores that are a weighted sum of the features, as scikit-learn has them: one for a number, one for two classes, which speaks for the
- * second, and else one for each class. The arrays are shared, not copied: leave them alone.
+ * Predicts from scores that are weighted sums of the features. As in scikit-learn, regression has one score, binary
+ * classification has one score for the second class, and multiclass classification has one score per class. Arrays are
+ * shared rather than copied, so do not modify them.
  *
- * @param coefficients score after score, one for each feature
- * @param isLogistic whether the scores are log-odds, and give probabilities
+ * @param layout the features that the model accepts
+ * @param target the label that the model predicts
+ * @param coefficients a row-major matrix with one row per score and one column per feature
+ * @param intercepts one intercept per score
+ * @param isLogistic whether the scores are log-odds from which probabilities are calculated
  */
 public record LinearModel(Layout layout, Target target, double[] coefficients, double[] intercepts, boolean isLogistic)
         implements Model {
 
+    /** Creates a model, requiring all coefficients and intercepts to be finite. */
     public LinearModel {
         if (!DoubleStream.concat(DoubleStream.of(coefficients), DoubleStream.of(intercepts))
                 .allMatch(Double::isFinite)) {
@@ -38,6 +43,7 @@ public record LinearModel(Layout layout, Target target, double[] coefficients, d
         out.array("intercepts", intercepts, intercepts.length);
     }
 
+    /** Reads the saved form of a linear model. Applications call {@code Models.load} instead. */
     public static LinearModel read(ModelReader in) throws IOException {
         int outputs = Logits.outputs(in.target().classes().size());
         return new LinearModel(

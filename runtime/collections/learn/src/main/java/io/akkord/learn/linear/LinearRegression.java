@@ -14,11 +14,14 @@ import io.akkord.learn.model.Model;
 import java.util.List;
 
 /**
- * Least squares with an intercept, in one pass over the partitions. Rows may have weights. Features may differ in scale by any factor,
- * and depend on each other: then they share their coefficient. Sparse rows, unless they are few, are fitted by conjugate gradients
- * in several passes.
+ * Fits ordinary least squares or ridge regression with an intercept, and produces a {@link LinearModel}.
  *
- * @param penalty times the sum of the squared coefficients, which is added to that of the squared errors
+ * <p>Rows may have sample weights but no missing values. Features may have any scale, and linearly dependent features
+ * share their coefficient. Dense rows need one pass over the data and may have up to 4,096 features. Sparse rows,
+ * unless they are few, are fitted by conjugate gradients in several passes.
+ *
+ * @param penalty the factor by which the sum of squared coefficients is multiplied before it is added to the sum of
+ *     squared errors
  */
 public record LinearRegression(double penalty) implements Learner {
 
@@ -28,16 +31,17 @@ public record LinearRegression(double penalty) implements Learner {
     private static final double TOLERANCE = 1e-11;
     private static final int MOST_PASSES = 50_000;
 
+    /** Creates a learner, requiring a finite, non-negative penalty. */
     public LinearRegression {
         Require.notNegative("the penalty", penalty);
     }
 
-    /** Without a penalty. */
+    /** Creates a learner for ordinary least squares, without regularization. */
     public static LinearRegression ordinary() {
         return new LinearRegression(0);
     }
 
-    /** @param penalty scikit-learn's {@code alpha} */
+    /** Creates a ridge regression learner with the given L2 penalty ({@code alpha} in scikit-learn). */
     public static LinearRegression ridge(double penalty) {
         return new LinearRegression(penalty);
     }
@@ -61,7 +65,7 @@ public record LinearRegression(double penalty) implements Learner {
                 .superseding(() -> decomposed(data));
     }
 
-    /** For workers. */
+    /** Builds the model from an iterative solution. This method is public only so that workers can call it. */
     public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
@@ -83,7 +87,7 @@ public record LinearRegression(double penalty) implements Learner {
                 .checkpointed();
     }
 
-    /** For workers. */
+    /** Builds the model from the merged QR decomposition. This method is public only so that workers can call it. */
     public Model solve(Dataset data, Triangle all) {
         double[] coefficients = all.coefficients(penalty);
         return new LinearModel(

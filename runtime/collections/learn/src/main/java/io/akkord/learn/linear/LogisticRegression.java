@@ -17,9 +17,20 @@ import io.akkord.learn.prepare.fitted.Moments;
 import java.util.List;
 
 /**
- * Logistic regression, multinomial for more than two classes. Rows may have weights. It minimises the log loss times the cost plus half
- * the sum of the squared coefficients, as scikit-learn does, by passes over all partitions; the optimum is that of the whole data. If it
- * is not reached, the training fails.
+ * Fits a logistic regression classifier, which is multinomial for more than two classes. Rows may have sample weights
+ * but no missing values.
+ *
+ * <p>As in scikit-learn, the objective is the log loss times the cost, plus half the sum of the squared coefficients.
+ * The solver finds the optimum over all partitions, and training fails if the solver does not converge.
+ *
+ * <pre>{@code
+ * Learner learner = Prepare.steps(Prepare.impute(), Prepare.scale()).then(LogisticRegression.ofCost(1));
+ * }</pre>
+ *
+ * @param cost the inverse regularization strength
+ * @param tolerance the gradient magnitude at which the solver stops
+ * @param passes the maximum number of passes over the data
+ * @param pileBytes the shard size that {@link #withShardBytes} sets
  */
 public record LogisticRegression(double cost, double tolerance, int passes, long pileBytes) implements Learner {
 
@@ -29,6 +40,7 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
     /** This value stands for the default, which depends on the data. Only former trainings take it literally. */
     private static final long USUAL_PILE_BYTES = 4 << 20;
 
+    /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LogisticRegression {
         Require.positive("the cost", cost);
         Require.positive("the tolerance", tolerance);
@@ -36,31 +48,42 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
         DatasetShards.check(pileBytes);
     }
 
-    /** @param cost scikit-learn's {@code C}, commonly 1; a lower one gives smaller coefficients */
+    /**
+     * Creates a learner with the given cost ({@code C} in scikit-learn). A typical cost is 1, and lower values shrink
+     * the coefficients.
+     */
     public static LogisticRegression ofCost(double cost) {
         return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, USUAL_PILE_BYTES);
     }
 
-    /** The steepest slope of the mean loss, over standardised features, that counts as flat; 1e-7 unless given. */
+    /**
+     * Returns a copy with the given convergence tolerance ({@code tol} in scikit-learn). The tolerance bounds the
+     * largest gradient component of the mean loss over standardized features. The default is 1e-7.
+     */
     public LogisticRegression withTolerance(double value) {
         return new LogisticRegression(cost, value, passes, pileBytes);
     }
 
-    /** The most passes over the data; 5,000 unless given. */
+    /**
+     * Returns a copy with the given maximum number of passes over the data ({@code max_iter} in scikit-learn). The
+     * default is 5,000.
+     */
     public LogisticRegression withPasses(int most) {
         return new LogisticRegression(cost, tolerance, most, pileBytes);
     }
 
     /**
-     * Sets up to how many {@linkplain Dataset#bytes() bytes} the data is one shard, on which a single task runs all passes. The
-     * default is 32 MiB of dense rows or 128 MiB of sparse ones, and exactly 4 MiB stands for it. With larger data, each pass adds up
-     * the gradients of all partitions.
+     * Returns a copy that runs all passes in a single task for datasets up to the given
+     * {@linkplain Dataset#bytes() size}. For larger datasets, each pass sums the gradients of all partitions.
+     *
+     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows. A value of exactly 4 MiB selects the
+     * default.
      */
     public LogisticRegression withShardBytes(long bytes) {
         return new LogisticRegression(cost, tolerance, passes, bytes);
     }
 
-    /** This is the earlier name of {@link #withShardBytes}. */
+    /** Calls {@link #withShardBytes}, which is the preferred name. */
     public LogisticRegression withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }
@@ -83,7 +106,7 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
                 .superseding(() -> formerFit(data));
     }
 
-    /** For workers. */
+    /** Builds the model from the solver's result. This method is public only so that workers can call it. */
     public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), true);
     }
@@ -99,7 +122,10 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
         return Task.combine(LogisticRegression::model, given, end).checkpointed();
     }
 
-    /** For workers. */
+    /**
+     * Builds the model of a training that uses the previous release's solver. This method is public only so that
+     * workers can call it.
+     */
     public static Model model(Dataset data, Descent end) {
         return new LinearModel(data.layout(), data.target(), end.coefficients(), end.intercepts(), true);
     }

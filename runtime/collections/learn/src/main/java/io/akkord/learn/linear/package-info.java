@@ -1,4 +1,7 @@
-/** Linear and logistic regression, exact over any number of partitions. Values, for any thread. */
+/**
+ * Provides linear and logistic regression, which find the global optimum over any number of partitions. Learners and
+ * models can be shared between threads.
+ */
 @NullMarked
 package io.akkord.learn.linear;
 

@@ -13,14 +13,16 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * A learner whose training rows count more or less by their class. The factors multiply the rows' own weights. They do not affect
- * evaluations.
+ * Wraps a learner so that training rows are weighted by class, like {@code class_weight} in scikit-learn. Class weights
+ * multiply the sample weights and do not affect evaluations.
  *
- * @param isBalanced whether all classes are first given the same total weight, computed from the rows of each training
- * @param weights the factors of classes by name; the others have 1
+ * @param learner the wrapped learner, which must accept sample weights
+ * @param isBalanced whether each training first gives all classes the same total weight
+ * @param weights the factors by class name; unlisted classes have a factor of 1
  */
 public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Double> weights) implements Learner {
 
+    /** Creates a weighted learner, requiring finite, positive factors. */
     public ClassWeights {
         weights = Collections.unmodifiableMap(new TreeMap<>(weights));
         weights.forEach((label, weight) -> {
@@ -31,16 +33,17 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
         });
     }
 
-    /** Gives all classes the same total weight, and keeps the weight of all rows together. */
+    /** Returns a learner that gives every class the same total weight while preserving the total weight of all rows. */
     public static ClassWeights balanced(Learner learner) {
         return new ClassWeights(learner, true, Map.of());
     }
 
+    /** Returns a learner that multiplies the weight of each listed class by the given factor. */
     public static ClassWeights of(Learner learner, Map<String, Double> weights) {
         return new ClassWeights(learner, false, weights);
     }
 
-    /** Sets the factor of one class. */
+    /** Returns a copy with the given factor for one class. */
     public ClassWeights withWeight(String label, double weight) {
         Map<String, Double> changed = new TreeMap<>(weights);
         changed.put(label, weight);
@@ -58,7 +61,7 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
         return Task.flatMap(ClassWeights::learn, self, weighted);
     }
 
-    /** For workers. */
+    /** Applies the class weights to a dataset. This method is public only so that workers can call it. */
     public Dataset weigh(Dataset data, double[] totals) {
         double mean =
                 DoubleStream.of(totals).filter(total -> total > 0).average().orElseThrow();
@@ -71,7 +74,7 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
                         .toList());
     }
 
-    /** For workers. */
+    /** Returns the training task of the wrapped learner. This method is public only so that workers can call it. */
     public Task<Model> learn(Dataset weighted) {
         return learner.fit(weighted);
     }

@@ -8,12 +8,16 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Brings what models say of their features into one form. */
+/** Normalizes feature importance scores for implementations of {@link Model}. */
 public final class Importance {
 
     private Importance() {}
 
-    /** As {@link Model#importance()} has it, of a score of 0 or more for each number of the layout. */
+    /**
+     * Converts raw scores to the format of {@link Model#importance()}.
+     *
+     * @param scores one non-negative score per numeric feature of the layout
+     */
     public static Map<String, Double> of(Layout layout, double[] scores) {
         double sum = DoubleStream.of(scores).sum();
         Map<String, Double> shares = new LinkedHashMap<>();

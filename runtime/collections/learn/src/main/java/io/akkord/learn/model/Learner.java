@@ -4,15 +4,26 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 
 /**
- * A way to learn, with its settings. It is a record, as it travels. What it fits depends on it and on the data alone: not on the number
- * of workers, nor on which of them die.
+ * Represents a learning algorithm with its hyperparameters, like an estimator in scikit-learn.
+ *
+ * <p>The fitted model depends on the learner and the data, but not on the number of workers or on worker failures.
+ * Implementations must be records, because learners are sent to workers.
  */
 public interface Learner {
 
     /**
-     * The graph of the training; nothing runs yet. Under a name it goes on after a crash.
+     * Returns a lazy task that fits a model to the dataset. Training starts when a session computes the task.
      *
-     * @throws LearnException if nothing of this kind can be learnt from such data
+     * <p>To resume training after the program crashes, name both the dataset and the training graph. The returned task
+     * can also be an input of other tasks, such as an evaluation.
+     *
+     * <pre>{@code
+     * Table table = Tables.in(akkord).csv("wine.csv");
+     * Dataset wines = Datasets.in(akkord).named("wines").of(table).classes("cultivar");
+     * Model model = akkord.compute("wine-forest", Forest.ofTrees(100).fit(wines));
+     * }</pre>
+     *
+     * @throws io.akkord.learn.data.LearnException if the learner does not support the dataset's features or labels
      */
     Task<Model> fit(Dataset data);
 }

@@ -3,13 +3,16 @@ package io.akkord.learn.model;
 import java.util.List;
 
 /**
- * The mean loss after each round of boosting, or each epoch of a network. It includes those that early stopping has discarded.
+ * Records the mean loss after each boosting round or network epoch, including rounds and epochs that early stopping
+ * discarded.
  *
- * @param validation is empty if there were no validation rows
- * @param kept how many rounds or epochs the model consists of
+ * @param training the losses on the training rows
+ * @param validation the losses on the validation rows, or an empty list if there were no validation rows
+ * @param kept the number of rounds or epochs that the model retains
  */
 public record LearningCurve(List<Double> training, List<Double> validation, int kept) {
 
+    /** Creates a curve with immutable copies of the lists. */
     public LearningCurve {
         training = List.copyOf(training);
         validation = List.copyOf(validation);

@@ -7,36 +7,67 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was learnt. It is a record of plain data in an open format, never a serialized object of a library. */
+/**
+ * Represents a fitted model, which can predict without a session. Implementations are records of plain data in open
+ * formats, never serialized library objects.
+ *
+ * <p>Use {@link #function()} to serve predictions, {@code Inference} to predict entire collections, and {@code Models}
+ * to save and load models.
+ *
+ * <pre>{@code
+ * Model model = Models.load("iris-model");
+ * try (ModelFunction function = model.function()) {
+ *     String species = function.apply(Rows.of(new double[] {5.1, 3.5, 1.4, 0.2})).label(0);
+ * }
+ * }</pre>
+ */
 public interface Model {
 
-    /** Of the rows that it takes. */
+    /** Returns the names and the order of the features that this model accepts. */
     Layout layout();
 
+    /** Returns the label that this model predicts, including its class names. */
     Target target();
 
-    /** Loads what is needed to predict; who asks closes it. Programs take {@link #function()}, which also checks the rows. */
+    /**
+     * Loads a low-level predictor, which the caller must close. Applications should use {@link #function()}, which also
+     * validates rows.
+     */
     Predictor predictor();
 
-    /** Writes what {@link #layout()} and {@link #target()} do not say. */
+    /**
+     * Writes the model's parameters, excluding its {@link #layout()} and {@link #target()}. Applications call
+     * {@code Models.save} instead.
+     */
     void write(ModelWriter out) throws IOException;
 
-    /** How much each feature matters, the greatest first and 1 in all; empty if this kind of model does not tell. */
+    /**
+     * Returns the importance of each feature in descending order, normalized to a sum of 1. The map is empty if the
+     * model has no built-in importance.
+     */
     default Map<String, Double> importance() {
         return Map.of();
     }
 
-    /** Returns the loss after each round or epoch, if the training has recorded it. */
+    /** Returns the loss after each round or epoch, if training recorded a learning curve. */
     default Optional<LearningCurve> learningCurve() {
         return Optional.empty();
     }
 
-    /** As an ordinary function, for services. */
+    /**
+     * Loads the model as a thread-safe function for repeated predictions. Close the function to release its resources.
+     */
     default ModelFunction function() {
         return new ModelFunction(layout(), target(), predictor());
     }
 
-    /** Predicts once; {@link #function()} stays loaded. */
+    /**
+     * Loads the model, predicts one batch, and releases the model again. Use {@link #function()} for repeated
+     * predictions.
+     *
+     * @throws io.akkord.learn.data.LearnException if the rows do not match the layout, or contain values that the model
+     *     cannot handle
+     */
     default Predictions predict(Rows rows) {
         try (ModelFunction function = function()) {
             return function.apply(rows);

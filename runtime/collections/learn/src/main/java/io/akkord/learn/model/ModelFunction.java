@@ -7,7 +7,10 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 
-/** A model as a function from rows to predictions. Safe for use by several threads; close it when none uses it any more. */
+/**
+ * Maps rows to predictions with a model that stays loaded. The function is thread-safe and validates its input. Close
+ * the function when it is no longer needed; later calls throw an {@link IllegalStateException}.
+ */
 public final class ModelFunction implements Function<Rows, Predictions>, AutoCloseable {
 
     private final Layout layout;
@@ -42,7 +45,9 @@ public final class ModelFunction implements Function<Rows, Predictions>, AutoClo
         }
     }
 
-    /** Waits for calls that are under way: native code must not lose its memory meanwhile. */
+    /**
+     * Waits for running predictions to finish and then releases the model's resources. Repeated calls have no effect.
+     */
     @Override
     public void close() {
         use.writeLock().lock();

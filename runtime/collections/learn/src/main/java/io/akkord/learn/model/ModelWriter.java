@@ -2,14 +2,22 @@ package io.akkord.learn.model;
 
 import java.io.IOException;
 
-/** Where a model puts what it consists of: settings go into {@code model.json}, all else into files beside that. */
+/**
+ * Receives the data of a model that is being saved. Settings go into {@code model.json}, and other data goes into
+ * separate files.
+ */
 public interface ModelWriter {
 
-    /** @param value a string, a number, a boolean, or a list or record of such */
+    /**
+     * Writes a setting to {@code model.json}.
+     *
+     * @param value a string, number or boolean, or a list or record of such values
+     */
     void setting(String name, Object value);
 
+    /** Writes a file with the given name and contents to the model's directory. */
     void file(String name, byte[] content) throws IOException;
 
-    /** As {@code NAME.npy}, the last axis fastest. */
+    /** Writes row-major values to the NumPy file {@code NAME.npy}. */
     void array(String name, double[] values, int... shape) throws IOException;
 }

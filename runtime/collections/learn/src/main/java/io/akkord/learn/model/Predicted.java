@@ -4,18 +4,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A record with what a model says of it.
+ * Pairs an input record with its prediction.
  *
- * @param label the name of its class; empty if a number is predicted
- * @param value that number, or the index of the class
- * @param probabilities of each class; none if the model gives none
+ * @param record the input record
+ * @param label the predicted class name, or an empty string for regression
+ * @param value the predicted number or class index
+ * @param probabilities the probability of each class, or an empty list if the model has no probabilities
  */
 public record Predicted<R>(R record, String label, double value, List<Double> probabilities) {
 
+    /** Creates a prediction with an immutable copy of the probabilities. */
     public Predicted {
         probabilities = List.copyOf(probabilities);
     }
 
+    /** Pairs a record with the prediction at the given row of a batch. */
     public static <R> Predicted<R> of(R record, Predictions all, int row) {
         int classes = all.hasProbabilities() ? all.target().classes().size() : 0;
         return new Predicted<>(

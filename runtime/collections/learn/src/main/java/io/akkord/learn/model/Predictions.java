@@ -6,19 +6,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a model says of some rows. The arrays are shared, not copied: leave them alone.
+ * Holds a model's predictions for a batch of rows. Arrays are shared rather than copied, so do not modify them.
  *
- * @param values for each row the index of its class, or a number
- * @param probabilities row after row one for each class; none if the model gives none
+ * @param target the predicted label and its class names
+ * @param values the predicted number or class index of each row
+ * @param probabilities a row-major matrix with one column per class, or an empty array if the model has no
+ *     probabilities
  */
 public record Predictions(Target target, double[] values, double[] probabilities) {
 
-    /** Without probabilities. */
+    /** Creates predictions without probabilities. */
     public static Predictions of(Target target, double[] values) {
         return new Predictions(target, values, new double[0]);
     }
 
-    /** The most probable class of each row; of equal ones the first. */
+    /** Creates predictions that select the most probable class of each row. Ties go to the first class. */
     public static Predictions mostProbable(Target target, double[] probabilities) {
         int classes = target.classes().size();
         double[] values = new double[probabilities.length / classes];
@@ -32,7 +34,7 @@ public record Predictions(Target target, double[] values, double[] probabilities
         return new Predictions(target, values, probabilities);
     }
 
-    /** One after the other; there must be at least one. */
+    /** Concatenates a nonempty list of prediction batches. */
     public static Predictions joined(List<Predictions> pieces) {
         if (pieces.size() == 1) {
             return pieces.get(0);
@@ -47,11 +49,16 @@ public record Predictions(Target target, double[] values, double[] probabilities
                         .toArray());
     }
 
+    /** Returns the number of predicted rows. */
     public int count() {
         return values.length;
     }
 
-    /** The name of the row's class. */
+    /**
+     * Returns the predicted class name of a row.
+     *
+     * @throws LearnException if these are regression predictions
+     */
     public String label(int row) {
         if (!target.hasClasses()) {
             throw new LearnException("\"" + target.name() + "\" is a number, and has no classes; ask for values()");
@@ -59,10 +66,16 @@ public record Predictions(Target target, double[] values, double[] probabilities
         return target.classes().get((int) values[row]);
     }
 
+    /** Returns whether these predictions include class probabilities. */
     public boolean hasProbabilities() {
         return probabilities.length > 0;
     }
 
+    /**
+     * Returns the probability that a row belongs to the given class.
+     *
+     * @throws LearnException if the class is unknown or the model has no probabilities
+     */
     public double probability(int row, String label) {
         int index = target.indexOf(label);
         if (!hasProbabilities()) {

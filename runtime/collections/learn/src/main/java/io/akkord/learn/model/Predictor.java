@@ -2,13 +2,19 @@ package io.akkord.learn.model;
 
 import io.akkord.learn.data.Rows;
 
-/** A model that is loaded, perhaps into a native library. Safe for use by several threads until it is closed. */
+/**
+ * Represents a loaded model, which may hold native resources. Implementations must be thread-safe until they are
+ * closed.
+ */
 public interface Predictor extends AutoCloseable {
 
-    /** For one or more rows that fit the model's layout. */
+    /** Predicts a nonempty batch of rows that match the model's layout. */
     Predictions predict(Rows rows);
 
-    /** Says whether {@link #predict} may be given sparse rows. If not, they are made dense for it, a slice at a time. */
+    /**
+     * Returns whether {@link #predict} accepts sparse rows. By default, sparse rows are converted to dense slices
+     * first.
+     */
     default boolean takesSparse() {
         return false;
     }

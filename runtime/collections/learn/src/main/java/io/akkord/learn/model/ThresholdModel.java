@@ -9,18 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A model that predicts one class if its probability is at least the threshold, and otherwise the most probable of the other classes.
- * The probabilities stay as they are. The threshold is saved with the model, and overrides any that the inner model has.
+ * Predicts one class if its probability reaches a threshold, and otherwise predicts the most probable remaining class.
+ * The probabilities are unchanged. The threshold is saved with the model and overrides any threshold of the wrapped
+ * model.
  *
- * @param model must give probabilities
+ * @param model the wrapped model, which must provide probabilities
+ * @param label the class to which the threshold applies
+ * @param threshold the minimum probability at which the class is predicted
  */
 public record ThresholdModel(Model model, String label, double threshold) implements Model {
 
+    /** Creates a model, requiring a known class and a threshold from 0 to 1. */
     public ThresholdModel {
         model.target().indexOf(label);
         requireProbability(threshold);
     }
 
+    /** Returns a model that predicts {@code label} when its probability is at least {@code threshold}. */
     public static ThresholdModel of(Model model, String label, double threshold) {
         return new ThresholdModel(model, label, threshold);
     }
@@ -51,7 +56,7 @@ public record ThresholdModel(Model model, String label, double threshold) implem
         return model.learningCurve();
     }
 
-    /** Writes the inner model alone; the threshold is saved beside it. */
+    /** Writes only the wrapped model, because the threshold is saved separately. */
     @Override
     public void write(ModelWriter out) throws IOException {
         model.write(out);

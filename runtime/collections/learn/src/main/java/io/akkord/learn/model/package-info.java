@@ -1,4 +1,7 @@
-/** The one shape of all that learns: a learner fits a model, and that predicts. Values, for any thread. */
+/**
+ * Defines the interfaces that all algorithms share: a learner fits a model, and a model makes predictions. Learners and
+ * models can be shared between threads.
+ */
 @NullMarked
 package io.akkord.learn.model;
 

@@ -8,29 +8,36 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 
 /**
- * Predicts the vote or the mean of the nearest training rows, by Euclidean distance. Rows count by their weights. Its model is a {@link
- * Neighbourhood}, which holds all rows: at most 256 MiB.
+ * Predicts the majority class or mean label of the nearest training rows by Euclidean distance, respecting sample
+ * weights. The fitted {@link Neighbourhood} contains all training rows, which may occupy at most 256 MiB.
  *
- * @param isByDistance see {@link #byDistance()}
+ * @param neighbours the number of neighbors to consult
+ * @param isByDistance whether neighbors are {@linkplain #byDistance() weighted by inverse distance}
  */
 public record NearestNeighbours(int neighbours, boolean isByDistance) implements Learner {
     private static final long MOST_BYTES = 256L << 20;
 
+    /** Creates a learner, requiring at least one neighbor. */
     public NearestNeighbours {
         if (neighbours < 1) {
             throw new LearnException("there are to be " + neighbours + " neighbours; give 1 or more");
         }
     }
 
+    /** Creates a learner with the given number of neighbors ({@code n_neighbors} in scikit-learn). */
     public static NearestNeighbours of(int neighbours) {
         return new NearestNeighbours(neighbours, false);
     }
 
+    /** Returns a copy with the given number of neighbors. */
     public NearestNeighbours withNeighbours(int value) {
         return new NearestNeighbours(value, isByDistance);
     }
 
-    /** A neighbour counts by the inverse of its distance; if some equal the row, only those count. */
+    /**
+     * Returns a copy that weights neighbors by inverse distance. If any neighbors are at distance 0, only those
+     * neighbors count.
+     */
     public NearestNeighbours byDistance() {
         return new NearestNeighbours(neighbours, true);
     }
@@ -58,7 +65,7 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
         }
     }
 
-    /** For workers. */
+    /** Builds the model from the training examples. This method is public only so that workers can call it. */
     public Model keep(Dataset data, Examples all) {
         return new Neighbourhood(data.layout(), data.target(), this, all);
     }

@@ -21,7 +21,15 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** The model of {@link NearestNeighbours}. A row is held against each known one; of equally near ones the earlier counts. */
+/**
+ * Represents a fitted {@link NearestNeighbours} model, which compares each input with every training row. Ties go to
+ * the earlier training row.
+ *
+ * @param layout the features that the model accepts
+ * @param target the label that the model predicts
+ * @param settings the hyperparameters
+ * @param known the training examples
+ */
 public record Neighbourhood(Layout layout, Target target, NearestNeighbours settings, Examples known) implements Model {
     private static final Comparator<Neighbour> NEAREST_FIRST =
             Comparator.comparingDouble(Neighbour::square).thenComparingInt(Neighbour::row);
@@ -101,6 +109,7 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
                 known.count());
     }
 
+    /** Reads the saved form of a nearest neighbors model. Applications call {@code Models.load} instead. */
     public static Neighbourhood read(ModelReader in) throws IOException {
         NearestNeighbours settings =
                 new NearestNeighbours(in.setting("neighbours", Integer.class), in.setting("byDistance", Boolean.class));

@@ -1,4 +1,4 @@
-/** Predicts by the training rows that are most alike. Values, for any thread. */
+/** Provides k-nearest neighbors classification and regression. Learners and models can be shared between threads. */
 @NullMarked
 package io.akkord.learn.neighbours;
 

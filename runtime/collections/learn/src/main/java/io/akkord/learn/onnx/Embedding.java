@@ -14,22 +14,33 @@ import io.akkord.learn.prepare.PreparedModel;
 import io.akkord.storage.Storage;
 
 /**
- * An inner layer of a pretrained image network, as the features of a new model. It is a step of a preparation, and it can be given
- * to {@code ImageData.embedded}, which is much faster for many images. It only names the file, which workers must be able to read.
- * The fitted model contains the network up to the layer, and no longer needs the file.
+ * Extracts features from an inner layer of a pretrained image network, for transfer learning.
  *
- * @param digest the SHA-256 of the network up to the layer, by which a changed file is noticed
- * @param width how many numbers the layer gives for an image
+ * <p>Use an embedding as a preprocessing step, or pass it to {@code ImageData.embedded}, which is much faster for many
+ * images. The embedding only refers to the ONNX file, so workers must be able to read that file. The fitted model
+ * contains the network up to the layer and no longer needs the file.
+ *
+ * <pre>{@code
+ * Embedding embedding = Embedding.of("resnet.onnx", "avgpool", ImagePreprocessing.imageNet());
+ * Dataset photos = Datasets.in(akkord).images("photos", 224, 224).embedded(embedding).classes();
+ * Model model = embedding.before(akkord.compute(LogisticRegression.ofCost(1).fit(photos)));
+ * }</pre>
+ *
+ * @param url the absolute path or URL of the ONNX file
+ * @param layer the name of a node or its output
+ * @param images the preprocessing that the network expects
+ * @param digest the SHA-256 hash of the network up to the layer, which detects a changed file
+ * @param width the number of features that the layer produces per image
  */
 public record Embedding(String url, String layer, ImagePreprocessing images, String digest, int width)
         implements Preparation {
     private static final System.Logger LOG = System.getLogger(Embedding.class.getName());
 
     /**
-     * Reads and checks the network now.
+     * Creates an embedding, reading and validating the network immediately.
      *
      * @param url the path or URL of an ONNX file
-     * @param layer the name of a node or of its output; the error for an unknown name lists candidates
+     * @param layer the name of a node or its output; the error for an unknown name lists candidates
      */
     public static Embedding of(String url, String layer, ImagePreprocessing images) {
         String place = Storage.absolute(url);
@@ -37,7 +48,10 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
         return new Embedding(place, layer, images, features.digest(), features.width());
     }
 
-    /** The images of a dataset of pixels are already stretched, so the fitted model stretches new ones too and does not crop them. */
+    /**
+     * Returns a task that loads the network as a preprocessing step. Images in a pixel dataset are already stretched,
+     * so the fitted step also stretches new images instead of cropping them.
+     */
     @Override
     public Task<Transform> fit(Dataset data) {
         if (images.shorterSide() > 0) {
@@ -49,7 +63,11 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
         return Task.call(LayerFeatures::load, source(), images.withResize(0), Pixels.of(data.layout()));
     }
 
-    /** Returns a model that takes images, given one that was fitted to rows which {@code ImageData.embedded} made with this embedding. */
+    /**
+     * Returns a model that accepts images by applying this embedding before the given model.
+     *
+     * @param fitted a model fitted to a dataset that {@code ImageData.embedded} created with this embedding
+     */
     public Model before(Model fitted) {
         fitted.layout().requireSameAs(Layout.ofShape(width));
         LayerFeatures features = source().features(images);

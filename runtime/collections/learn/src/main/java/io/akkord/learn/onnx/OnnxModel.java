@@ -24,12 +24,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A model as one ONNX file: a trained network, or what another tool has exported. Its output of labels gives the class,
- * if it has one. Its first output of floating-point numbers has a number for each row, or one for each class.
+ * Runs a self-contained ONNX file, which Akkord trained or another tool exported.
  *
- * @param bytes of the file; they are shared, not copied: leave them alone
- * @param givesScores whether the outputs for classes are logits, which a softmax has yet to turn into probabilities
- * @param images is present if rows are the pixels of images, which are preprocessed in this way
+ * <p>If the file has a label output, that output determines the class. The first floating-point output provides one
+ * value per row, or one value per class. Arrays are shared rather than copied, so do not modify them.
+ *
+ * <pre>{@code
+ * Model classifier = OnnxModel.of(Files.readAllBytes(Path.of("resnet.onnx")))
+ *         .withSoftmax()
+ *         .withImages(ImagePreprocessing.imageNet());
+ * }</pre>
+ *
+ * @param layout the features that the model accepts
+ * @param target the label that the model predicts
+ * @param bytes the contents of the ONNX file
+ * @param givesScores whether the outputs are logits to which a softmax must be applied
+ * @param images the image preprocessing, if the input rows are pixels
+ * @param learningCurve the loss per epoch, if training recorded it
  */
 public record OnnxModel(
         Layout layout,
@@ -44,10 +55,12 @@ public record OnnxModel(
     private static final String IMAGES = "images";
     private static final String CURVE = "learningCurve";
 
+    /** Creates a model without image preprocessing or a learning curve. */
     public OnnxModel(Layout layout, Target target, byte[] bytes, boolean givesScores) {
         this(layout, target, bytes, givesScores, Optional.empty(), Optional.empty());
     }
 
+    /** Creates a model, requiring a self-contained file and either a regression target or at least two classes. */
     public OnnxModel {
         OnnxCheck.requireSelfContained(bytes);
         if (target.kind() == Target.Kind.NONE
@@ -58,9 +71,13 @@ public record OnnxModel(
     }
 
     /**
-     * Reads the file of another tool. The numbers of a single input go by position, and several inputs go by their names. The classes
-     * are those that the file lists. If it lists none, one number for a row is the prediction, and several are the probabilities of
-     * the classes {@code 0}, {@code 1} and so on.
+     * Creates a model from the contents of an ONNX file that another tool exported.
+     *
+     * <p>The features of a single numeric input are matched by position, and multiple inputs are matched by name. Class
+     * names come from the file. If the file lists no classes, a single output value is a regression result, and
+     * multiple values are the probabilities of the classes {@code 0}, {@code 1} and so on.
+     *
+     * @throws LearnException if the file is damaged or has unsupported inputs or outputs
      */
     public static OnnxModel of(byte[] file) {
         OnnxCheck.requireSelfContained(file);
@@ -73,12 +90,15 @@ public record OnnxModel(
         return new OnnxModel(signature.layout(), signature.target(), file, false);
     }
 
-    /** Renames the classes, in the order in which {@link #target()} has them. */
+    /** Returns a copy with new class names, in the order of the classes of {@link #target()}. */
     public OnnxModel withClasses(List<String> names) {
         return new OnnxModel(layout, target.withClasses(names), bytes, givesScores, images, learningCurve);
     }
 
-    /** Names the features, by which the columns of tables are found: first the numbers of {@link #layout()}, then its texts. */
+    /**
+     * Returns a copy with feature names that are matched to table columns. List the numeric features of
+     * {@link #layout()} first, followed by the string features.
+     */
     public OnnxModel withFeatures(List<String> names) {
         int numbers = names.size() - layout.texts().size();
         if (!layout.texts().isEmpty() && numbers != layout.width()) {
@@ -90,8 +110,9 @@ public record OnnxModel(
     }
 
     /**
-     * Makes a pretrained network take images. Its rows are then {@link io.akkord.learn.data.Pixels}, even if the file has its channels
-     * last. The size of the preprocessing must be that of the file, unless the file leaves its sides open.
+     * Returns a copy that accepts images with the given preprocessing. Input rows then use the
+     * {@link io.akkord.learn.data.Pixels} format, even if the file expects channels last. The image size must match the
+     * file unless its dimensions are dynamic.
      */
     public OnnxModel withImages(ImagePreprocessing preprocessing) {
         Optional<ImagePreprocessing> given = Optional.of(preprocessing);
@@ -104,7 +125,12 @@ public record OnnxModel(
                 learningCurve);
     }
 
-    /** Turns logits, which classifiers of PyTorch give, into probabilities. A file that evidently gives none stays as it is. */
+    /**
+     * Returns a model that converts logits, such as the outputs of a PyTorch classifier, to probabilities. The model is
+     * unchanged if its outputs are recognizably not logits.
+     *
+     * @throws LearnException if the model is a regression model
+     */
     public OnnxModel withSoftmax() {
         if (!target.hasClasses()) {
             throw new LearnException(
@@ -115,7 +141,9 @@ public record OnnxModel(
                 : new OnnxModel(layout, target, bytes, true, images, learningCurve);
     }
 
-    /** The SHA-256 of the file, in hexadecimal: equal for equal layers and weights. */
+    /**
+     * Returns the hexadecimal SHA-256 hash of the ONNX file, which is equal for networks with equal layers and weights.
+     */
     public String digest() {
         return Digests.of(bytes);
     }
@@ -150,6 +178,7 @@ public record OnnxModel(
         out.file(FILE, file);
     }
 
+    /** Reads the saved form of an ONNX model. Applications call {@code Models.load} instead. */
     public static OnnxModel read(ModelReader in) throws IOException {
         return new OnnxModel(
                 in.layout(),

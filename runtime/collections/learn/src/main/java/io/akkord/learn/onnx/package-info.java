@@ -1,4 +1,4 @@
-/** Models in the format ONNX, which ONNX Runtime runs: trained networks, and those of other tools. Values, for any thread. */
+/** Runs trained and imported ONNX models with ONNX Runtime. Models and embeddings can be shared between threads. */
 @NullMarked
 package io.akkord.learn.onnx;
 

@@ -16,14 +16,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * See {@link Prepare#dates}. A date {@code ordered} becomes {@code ordered_year}, {@code _month}, {@code _day}, {@code _weekday} (1 is
- * Monday), {@code _day_of_year} and {@code _total_seconds}. A timestamp also gives {@code _hour}. A time gives {@code _hour},
- * {@code _minute} and {@code _total_seconds}. A missing value is missing in all of them.
+ * Expands temporal columns into calendar features. Create this step with {@link Prepare#dates}.
  *
- * @param zone the ID of the time zone in which timestamps are described
+ * <p>A date column {@code ordered} becomes {@code ordered_year} and features with the suffixes {@code _month},
+ * {@code _day}, {@code _weekday} (1 is Monday), {@code _day_of_year} and {@code _total_seconds}. A timestamp also
+ * produces {@code _hour}. A time produces {@code _hour}, {@code _minute} and {@code _total_seconds}. A missing input
+ * makes all derived features missing.
+ *
+ * @param columns the columns to expand
+ * @param zone the ID of the time zone in which timestamps are expanded
  */
 public record Dates(List<String> columns, String zone) implements Preparation {
 
+    /** Creates a step, requiring one or more distinct columns. */
     public Dates {
         columns = List.copyOf(columns);
         if (columns.isEmpty() || Set.copyOf(columns).size() < columns.size()) {
@@ -31,7 +36,10 @@ public record Dates(List<String> columns, String zone) implements Preparation {
         }
     }
 
-    /** Describes timestamps in this zone instead of UTC. Those without a zone are taken as UTC. Dates and times are never shifted. */
+    /**
+     * Returns a copy that expands timestamps in the given time zone instead of UTC. Timestamps without a zone are
+     * interpreted as UTC. Dates and times are never shifted.
+     */
     public Dates withZone(ZoneId value) {
         return new Dates(columns, value.getId());
     }

@@ -9,9 +9,14 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.fitted.ImageDescription;
 import java.util.List;
 
-/** See {@link Prepare#imageFeatures}. The numbers of all features stand one after the other. */
+/**
+ * Replaces pixels with image descriptors. Create this step with {@link Prepare#imageFeatures}.
+ *
+ * @param features the descriptors, whose values are concatenated in this order
+ */
 public record ImageFeatures(List<Feature> features) implements Preparation {
 
+    /** Creates a step, requiring at least one descriptor. */
     public ImageFeatures {
         features = List.copyOf(features);
         if (features.isEmpty()) {
@@ -19,7 +24,10 @@ public record ImageFeatures(List<Feature> features) implements Preparation {
         }
     }
 
-    /** There is nothing to find out, but it is a step so that a model can do the same with new images. */
+    /**
+     * Returns a task that creates the transform. The transform learns nothing from the data, but lets the model process
+     * new images identically.
+     */
     @Override
     public Task<Transform> fit(Dataset data) {
         return Task.call(ImageDescription::of, Pixels.of(data.layout()), features);

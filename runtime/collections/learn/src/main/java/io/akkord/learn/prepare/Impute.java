@@ -14,16 +14,19 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * See {@link Prepare#impute()}. Rows count by their weights, and a feature without any value becomes 0.
+ * Replaces missing numbers with the weighted mean of their feature, or with 0 if the feature has no values. Create this
+ * step with {@link Prepare#impute()}.
  *
- * @param columns is empty for all numbers
+ * @param columns the features to impute, or empty for all numeric features
  */
 public record Impute(@Added Optional<List<String>> columns) implements Preparation {
 
+    /** Creates a step with an immutable copy of the column names. */
     public Impute {
         columns = columns.map(List::copyOf);
     }
 
+    /** Creates a step that imputes all numeric features. */
     public Impute() {
         this(Optional.empty());
     }
@@ -42,19 +45,22 @@ public record Impute(@Added Optional<List<String>> columns) implements Preparati
         return Task.combine(Impute::filling, given, chosen, Moments.ofAll(data), Task.gather(gaps));
     }
 
-    /** For workers. */
+    /** Marks the features that this step imputes. This method is public only so that workers can call it. */
     public boolean[] choose(Dataset data) {
         return Feature.choose(data.layout(), columns);
     }
 
-    /** For workers. */
+    /**
+     * Returns whether any unselected feature has a missing value. This method is public only so that workers can call
+     * it.
+     */
     public static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
         Rows rows = examples.rows();
         return IntStream.range(0, rows.values().length)
                 .anyMatch(at -> Double.isNaN(rows.values()[at]) && !chosen[rows.column(at)]);
     }
 
-    /** For workers. */
+    /** Builds the fitted step from the feature means. This method is public only so that workers can call it. */
     public static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
         double[] values = IntStream.range(0, chosen.length)
                 .mapToDouble(column -> chosen[column] ? moments.means()[column] : Double.NaN)

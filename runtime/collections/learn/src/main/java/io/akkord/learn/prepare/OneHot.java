@@ -10,13 +10,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * See {@link Prepare#oneHot}. The features are called as {@code city=Bonn}, and are 1 or 0. A missing value is a category like
- * any other; one that the training did not have is 0 in all.
+ * Encodes categorical columns as indicator features with names such as {@code city=Bonn}. Create this step with
+ * {@link Prepare#oneHot}.
  *
- * @param mostCategories in one column; more are refused, as such a column is seldom meant
+ * <p>A missing value is a category of its own. A category that did not occur during training is encoded as all zeros.
+ *
+ * @param columns the columns to encode
+ * @param mostCategories the maximum number of categories per column, above which fitting fails
  */
 public record OneHot(List<String> columns, int mostCategories) implements Preparation {
 
+    /** Creates a step, requiring one or more distinct columns and a positive category limit. */
     public OneHot {
         columns = List.copyOf(columns);
         if (columns.isEmpty() || Set.copyOf(columns).size() < columns.size()) {
@@ -27,6 +31,7 @@ public record OneHot(List<String> columns, int mostCategories) implements Prepar
         }
     }
 
+    /** Returns a copy that allows the given number of categories per column. The default is 1,000. */
     public OneHot withMostCategories(int most) {
         return new OneHot(columns, most);
     }

@@ -24,8 +24,12 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * See {@link Prepare#pca}. It is the exact SVD of the centred rows, by partition; rows count by their weights. Sparse rows, unless they
- * are few, stay sparse, and one task finds the same components by Lanczos' iteration.
+ * Reduces numeric features with principal component analysis. Create this step with {@link Prepare#pca}.
+ *
+ * <p>Dense rows use an exact, distributed SVD of the centered and weighted rows. Sparse rows, unless they are few, stay
+ * sparse, and one task finds the same components by Lanczos iteration.
+ *
+ * @param count the number of components to keep
  */
 public record Pca(int count) implements Preparation {
     /** For sparse rows, a task holds at most so many bytes of rows, and as many of vectors. */
@@ -34,13 +38,14 @@ public record Pca(int count) implements Preparation {
     /** The iteration is not the first choice beyond so many bytes of rows, as it is one task. */
     private static final long USUAL_BYTES = 128L << 20;
 
+    /** Creates a step, requiring at least one component. */
     public Pca {
         if (count < 1) {
             throw new LearnException("there are to be " + count + " principal components; give 1 or more");
         }
     }
 
-    /** The task gives {@link PrincipalComponents}. */
+    /** Returns a task that produces the fitted {@link PrincipalComponents}. */
     @Override
     public Task<Transform> fit(Dataset data) {
         data.neededBy("PCA").everyValue();
@@ -70,7 +75,9 @@ public record Pca(int count) implements Preparation {
                 .superseding(() -> decomposed(data));
     }
 
-    /** For workers. */
+    /**
+     * Finds the components of sparse rows by Lanczos iteration. This method is public only so that workers can call it.
+     */
     public Transform iterated(Dataset data, List<Examples> partitions) {
         Moments moments =
                 partitions.stream().map(Moments::of).reduce(Moments::plus).orElseThrow();
@@ -108,7 +115,7 @@ public record Pca(int count) implements Preparation {
                 svd.vt().slice(Slice.to(count), Slice.all()).task());
     }
 
-    /** For workers. */
+    /** Centers and weights the rows of one partition. This method is public only so that workers can call it. */
     public static Block centre(Moments moments, Examples examples) {
         int width = examples.rows().width();
         double[] numbers = examples.rows().numbers();
@@ -122,7 +129,7 @@ public record Pca(int count) implements Preparation {
         return Block.of(centred, examples.count(), width);
     }
 
-    /** For workers. */
+    /** Builds the fitted step from the SVD. This method is public only so that workers can call it. */
     public static Transform components(Dataset data, Moments moments, Block singular, Block directions) {
         double unbiased = data.count() / (data.count() - 1.0);
         double[] variances = DoubleStream.of(singular.doubles())

@@ -4,13 +4,16 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 
-/** A step before learning, with its settings. It is a record, as it travels. */
+/**
+ * Represents an unfitted preprocessing step with its settings. Implementations must be records, because steps are sent
+ * to workers.
+ */
 public interface Preparation {
 
     /**
-     * The graph that looks at the training data; nothing runs yet.
+     * Returns a lazy task that fits this step to the training data.
      *
-     * @throws LearnException if such data cannot be prepared in this way
+     * @throws io.akkord.learn.data.LearnException if the step does not apply to the dataset
      */
     Task<Transform> fit(Dataset data);
 }

@@ -6,7 +6,12 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 
-/** A learner after a step. */
+/**
+ * Fits a preprocessing step and then fits a learner to the step's output. Create instances with {@link Steps#then}.
+ *
+ * @param step the preprocessing step
+ * @param learner the learner that receives the transformed rows
+ */
 public record PreparedLearner(Preparation step, Learner learner) implements Learner {
 
     @Override
@@ -18,7 +23,9 @@ public record PreparedLearner(Preparation step, Learner learner) implements Lear
         return Task.combine(PreparedModel::of, Task.literal(data).map(Dataset::layout), fitted, model);
     }
 
-    /** For workers. */
+    /**
+     * Returns the training task for the transformed dataset. This method is public only so that workers can call it.
+     */
     public static Task<Model> learn(Learner learner, Dataset prepared) {
         return learner.fit(prepared);
     }

@@ -17,20 +17,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A model with the steps that its rows go through first.
+ * Applies fitted preprocessing steps to raw rows and passes the result to a model.
  *
- * @param layout of the rows before the steps
+ * @param layout the features of the raw rows
+ * @param steps the fitted steps in order
+ * @param model the model that receives the transformed rows
  */
 public record PreparedModel(Layout layout, List<Transform> steps, Model model) implements Model {
 
     /** A step may make thousands of numbers of one text, so it is given only as many rows as become so many numbers. */
     private static final int NUMBERS_AT_ONCE = 4 << 20;
 
+    /** Creates a model with an immutable copy of the steps. */
     public PreparedModel {
         steps = List.copyOf(steps);
     }
 
-    /** For workers. */
+    /** Prepends a fitted step to a model. This method is public only so that workers can call it. */
     public static Model of(Layout layout, Transform first, Model model) {
         if (model instanceof PreparedModel rest) {
             List<Transform> all =
@@ -45,7 +48,7 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
         return model.target();
     }
 
-    /** Of the features that the steps give. */
+    /** Returns the importance of the transformed features, rather than the raw columns. */
     @Override
     public Map<String, Double> importance() {
         return model.importance();
@@ -56,7 +59,7 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
         return model.learningCurve();
     }
 
-    /** Of the model alone: each step is saved as a kind of its own. */
+    /** Writes only the wrapped model, because each step is saved separately. */
     @Override
     public void write(ModelWriter out) throws IOException {
         model.write(out);

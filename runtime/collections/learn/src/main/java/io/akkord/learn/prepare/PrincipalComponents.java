@@ -12,13 +12,14 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Replaces the numbers of a row by its coordinates {@code pc1}, {@code pc2} and so on; texts stay. The arrays are shared, not copied:
- * leave them alone.
+ * Projects numeric features onto fitted principal components named {@code pc1}, {@code pc2} and so on. String features
+ * are unchanged. Arrays are shared rather than copied, so do not modify them.
  *
- * @param taken the layout of the rows that it is given
- * @param axes a unit vector for each component, that of the greatest variance first
- * @param variances of the training rows along each axis
- * @param totalVariance along all directions
+ * @param taken the layout of the input rows
+ * @param means the mean of each input feature
+ * @param axes one unit vector per component, by descending variance
+ * @param variances the variance of the training rows along each component
+ * @param totalVariance the total variance of the training rows
  */
 public record PrincipalComponents(Layout taken, double[] means, Rows axes, double[] variances, double totalVariance)
         implements Transform {
@@ -26,7 +27,10 @@ public record PrincipalComponents(Layout taken, double[] means, Rows axes, doubl
     /** Rows that are no wider are cheap to centre, so they get the same bits whether they are sparse or dense. */
     private static final int MOST_DENSE_FEATURES = 64;
 
-    /** The share of the variance that each component explains. */
+    /**
+     * Returns the fraction of the variance that each component explains ({@code explained_variance_ratio_} in
+     * scikit-learn).
+     */
     public List<Double> explainedVariance() {
         return DoubleStream.of(variances)
                 .mapToObj(variance -> variance / totalVariance)
@@ -81,6 +85,7 @@ public record PrincipalComponents(Layout taken, double[] means, Rows axes, doubl
         return new Rows(rows.count(), axes.count(), coordinates, rows.texts());
     }
 
+    /** Writes the means, axes and variances as part of a saved model. */
     public void write(ModelWriter out) throws IOException {
         out.array("means", means, means.length);
         out.array("axes", axes.numbers(), axes.count(), axes.width());
@@ -88,6 +93,7 @@ public record PrincipalComponents(Layout taken, double[] means, Rows axes, doubl
         out.setting("totalVariance", totalVariance);
     }
 
+    /** Reads the saved form of this step. Applications call {@code Models.load} instead. */
     public static PrincipalComponents read(ModelReader in) throws IOException {
         int width = in.layout().width();
         double[] variances = in.array("variances", -1);

@@ -11,17 +11,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * See {@link Prepare#scale()}. Rows count by their weights, and a feature that never changes is only moved to 0. In {@linkplain
- * Dataset#isSparse() sparse} data, a feature whose mean is within one deviation of 0 is only divided, so that its zeros stay zeros.
+ * Standardizes numeric features with their weighted mean and standard deviation. Create this step with
+ * {@link Prepare#scale()}.
  *
- * @param columns is empty for all numbers
+ * <p>A constant feature is only shifted to 0. In {@linkplain Dataset#isSparse() sparse} data, a feature whose mean is
+ * within one standard deviation of 0 is not centered, which preserves its zeros.
+ *
+ * @param columns the features to scale, or empty for all numeric features
  */
 public record Scale(@Added Optional<List<String>> columns) implements Preparation {
 
+    /** Creates a step with an immutable copy of the column names. */
     public Scale {
         columns = columns.map(List::copyOf);
     }
 
+    /** Creates a step that scales all numeric features. */
     public Scale() {
         this(Optional.empty());
     }

@@ -9,17 +9,20 @@ import io.akkord.learn.prepare.fitted.WordStatistics;
 import io.akkord.learn.prepare.fitted.WordWeights;
 
 /**
- * See {@link Prepare#tfIdf}. Words and the names of features are those of {@link Words}. The values are those of scikit-learn's
- * {@code TfidfVectorizer} with its default settings.
+ * Converts a string column to the TF-IDF weights that scikit-learn's {@code TfidfVectorizer} computes by default.
+ * Tokenization and feature names follow {@link Words}. Create this step with {@link Prepare#tfIdf}.
  *
- * @param vocabulary how many of the most frequent words count
+ * @param column the string column to convert
+ * @param vocabulary the number of most frequent words to keep
  */
 public record TfIdf(String column, int vocabulary) implements Preparation {
 
+    /** Creates a step, requiring a positive vocabulary size. */
     public TfIdf {
         Require.atLeast("the size of the vocabulary", vocabulary, 1);
     }
 
+    /** Returns a copy with the given vocabulary size ({@code max_features} in scikit-learn). The default is 100,000. */
     public TfIdf withVocabulary(int words) {
         return new TfIdf(column, words);
     }

@@ -11,19 +11,22 @@ import io.akkord.learn.prepare.fitted.WordStatistics;
 import java.util.List;
 
 /**
- * See {@link Prepare#words}. A word is two or more letters, digits or underscores, in lower case. The features are called as
- * {@code review:good}.
+ * Converts a string column to word counts with feature names such as {@code review:good}. A word consists of two or
+ * more letters, digits or underscores, converted to lowercase. Create this step with {@link Prepare#words}.
  *
- * @param vocabulary how many words count: the most frequent in the training, of equal ones the first in the alphabet
+ * @param column the string column to convert
+ * @param vocabulary the number of most frequent words to keep, with ties broken alphabetically
  */
 public record Words(String column, int vocabulary) implements Preparation {
 
+    /** Creates a step, requiring a positive vocabulary size. */
     public Words {
         if (vocabulary < 1) {
             throw new LearnException("the vocabulary is to have " + vocabulary + " words; give 1 or more");
         }
     }
 
+    /** Returns a copy with the given vocabulary size ({@code max_features} in scikit-learn). The default is 1,000. */
     public Words withVocabulary(int words) {
         return new Words(column, words);
     }

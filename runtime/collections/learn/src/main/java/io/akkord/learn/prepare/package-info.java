@@ -1,4 +1,7 @@
-/** Steps that make features fit to learn from. Each is fitted to the training data alone, and stays with the model. Values, for any thread. */
+/**
+ * Provides preprocessing steps, which are fitted to the training data and saved with the model. Steps can be shared
+ * between threads.
+ */
 @NullMarked
 package io.akkord.learn.prepare;
 

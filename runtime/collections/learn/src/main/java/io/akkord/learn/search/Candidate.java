@@ -6,14 +6,22 @@ import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 
-/** @param title how reports call it, such as {@code cost=10.0 gamma=0.01} */
+/**
+ * Represents one learner that competes in a hyperparameter search.
+ *
+ * @param title the name in reports, such as {@code cost=10.0 gamma=0.01}
+ * @param learner the learner with its hyperparameters set
+ */
 public record Candidate(String title, Learner learner) {
-    /** For workers. */
+    /** Returns the training task of this candidate. This method is public only so that workers can call it. */
     public Task<Model> fit(Dataset data) {
         return learner.fit(data);
     }
 
-    /** For workers. */
+    /**
+     * Returns a task that fits and evaluates this candidate on one fold. This method is public only so that workers can
+     * call it.
+     */
     public Task<Evaluation> evaluate(Dataset training, Dataset test) {
         return Evaluation.of(fit(training), test);
     }

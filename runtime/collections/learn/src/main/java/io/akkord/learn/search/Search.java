@@ -14,13 +14,25 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds the best of some learners by cross-validation, and fits that one to all rows. Of equal ones the first wins. It is a learner
- * itself, so a search can be cross-validated as a whole.
+ * Selects the best candidate learner by cross-validation and refits that learner to all rows. Ties go to the first
+ * candidate.
  *
- * @param metric empty for {@link Metric#usualFor}
- * @param factor see {@link #withHalving}; 1 if all candidates get all rows
- * @param seed of the folds and of the samples
- * @param scorer if present, it is used instead of the metric
+ * <p>A search is itself a learner, so you can cross-validate the entire search. A named search resumes after a crash
+ * without repeating finished trials.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Space<Forest> space = Space.of(Forest.ofTrees(100)).vary("depth", Forest::withDepth, Values.of(3, 6, 12));
+ * SearchResult result = akkord.compute(Search.grid(space).withMetric(Metric.F1).run(data));
+ * Model best = result.model();
+ * }</pre>
+ *
+ * @param candidates from 1 to 10,000 learners to compare
+ * @param metric the metric to optimize, or empty for the {@linkplain Metric#usualFor default}
+ * @param folds the number of cross-validation folds
+ * @param factor the {@linkplain #withHalving halving factor}, or 1 to train every candidate on all rows
+ * @param seed the random seed for folds and samples
+ * @param scorer a score that takes precedence over {@code metric}, if present
  */
 public record Search(
         List<Candidate> candidates,
@@ -37,6 +49,7 @@ public record Search(
 
     private static final int LEAST_ROWS_A_CLASS = 10;
 
+    /** Creates a search, requiring 1 to 10,000 candidates, at least two folds and a positive factor. */
     public Search {
         requireRoom(candidates.size());
         candidates = List.copyOf(candidates);
@@ -48,6 +61,7 @@ public record Search(
         }
     }
 
+    /** Creates a search that optimizes a standard metric. */
     public Search(List<Candidate> candidates, Optional<Metric> metric, int folds, int factor, long seed) {
         this(candidates, metric, folds, factor, seed, Optional.empty());
     }
@@ -58,17 +72,25 @@ public record Search(
         }
     }
 
-    /** Among learners of any kinds, by five folds. */
+    /** Creates a five-fold search over the given candidates, which may use different algorithms. */
     public static Search among(List<Candidate> candidates) {
         return new Search(candidates, Optional.empty(), 5, 1, 0);
     }
 
-    /** Among all combinations of the values. */
+    /**
+     * Creates a grid search over all combinations of values, like scikit-learn's {@code GridSearchCV}.
+     *
+     * @throws LearnException if a hyperparameter is a range rather than a list, or there are more than 10,000
+     *     combinations
+     */
     public static Search grid(Space<? extends Learner> space) {
         return among(space, space.grid());
     }
 
-    /** Among so many different ones that are drawn; among fewer if the space has no more. */
+    /**
+     * Creates a search over distinct, randomly drawn candidates, like scikit-learn's {@code RandomizedSearchCV}. A
+     * small space may yield fewer candidates than requested.
+     */
     public static Search random(Space<? extends Learner> space, int candidates, long seed) {
         return among(space, space.random(candidates, seed));
     }
@@ -79,42 +101,66 @@ public record Search(
                 .toList());
     }
 
+    /**
+     * Returns a copy that optimizes the given metric. The default is accuracy for classification and R squared for
+     * regression.
+     */
     public Search withMetric(Metric value) {
         return new Search(candidates, Optional.of(value), folds, factor, seed);
     }
 
+    /**
+     * Returns a copy that optimizes the given metric. The default is accuracy for classification and R squared for
+     * regression.
+     */
     public Search withMetric(Scorer value) {
         return value instanceof Metric plain
                 ? withMetric(plain)
                 : new Search(candidates, Optional.empty(), folds, factor, seed, Optional.of(value));
     }
 
-    /** Sets the number of {@linkplain Dataset#folds folds}, which go by time or by group if the dataset has either. */
+    /**
+     * Returns a copy with the given number of {@linkplain Dataset#folds folds}, which respect the dataset's time or
+     * group column. The default is 5.
+     */
     public Search withFolds(int value) {
         return new Search(candidates, metric, value, factor, seed, scorer);
     }
 
     /**
-     * Stops bad candidates early (successive halving, after Jamieson and Talwalkar, 2016): all are fitted to a sample first, and of so
-     * many one goes on to a round with so many times the rows. The last round has all rows. 3 is usual.
+     * Returns a copy that eliminates weak candidates early by successive halving (Jamieson and Talwalkar, 2016).
+     *
+     * <p>All candidates start on a sample. Each subsequent round divides the number of candidates by the factor and
+     * multiplies the number of rows by the factor. The last round uses all rows.
+     *
+     * @param value the factor, typically 3; the default of 1 disables halving
      */
     public Search withHalving(int value) {
         return new Search(candidates, metric, folds, value, seed, scorer);
     }
 
+    /** Returns a copy with the given seed for folds and samples. The default is 0. */
     public Search withSeed(long value) {
         return new Search(candidates, metric, folds, factor, value, scorer);
     }
 
     /**
-     * The graph of the search; nothing runs yet. Its trials have keys, and {@code akkord status} shows them, so a graph holds one such
-     * task at most.
+     * Returns a lazy task that runs the search and produces all trials and the refitted winner.
+     *
+     * <p>A candidate that throws a {@link LearnException}, diverges or has no score is recorded as a failure, and the
+     * search continues. The search fails on any other error, or if every candidate of a round fails.
+     *
+     * <p>Trials have fixed task keys so that {@code akkord status} can show them. A graph can therefore contain only
+     * one task from this method.
      */
     public Task<SearchResult> run(Dataset data) {
         return start(data, true);
     }
 
-    /** Only the model of the winner; a graph may hold any number of these. */
+    /**
+     * Returns a task that produces only the winning model. Unlike {@link #run}, this method can be used repeatedly in
+     * one graph.
+     */
     @Override
     public Task<Model> fit(Dataset data) {
         return start(data, false).map(SearchResult::model);
@@ -131,7 +177,7 @@ public record Search(
                 SearchState::next, Task.combine(Search::begin, self, rows, Task.literal(isShown)), self, rows);
     }
 
-    /** For workers. */
+    /** Creates the initial state of the search. This method is public only so that workers can call it. */
     public SearchState begin(Dataset data, boolean isShown) {
         Round first = new Round(1, entrants(data).size(), metricFor(data), folds, factor, seed, scorer);
         return new SearchState(
@@ -142,7 +188,7 @@ public record Search(
         return metric.orElse(Metric.usualFor(data.target()));
     }
 
-    /** How many candidates each round has, unless some fail. */
+    /** Returns the number of candidates in each round, assuming that no candidate fails. */
     public List<Integer> entrants(Dataset data) {
         long least = Math.max(
                 LEAST_ROWS, LEAST_ROWS_A_CLASS * data.target().classes().size());

@@ -6,23 +6,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a search has found.
+ * Holds the outcome of a hyperparameter search.
  *
- * @param trials all, best first: later rounds before earlier ones, and those that failed last
- * @param model of the winner, fitted to all rows
+ * @param trials all trials from best to worst, with later rounds first and failed trials last
+ * @param winner the best candidate
+ * @param model the winner's model, refitted to all rows
  */
 public record SearchResult(List<Trial> trials, Candidate winner, Model model) {
     private static final int SHOWN = 10;
 
+    /** Creates a result with an immutable copy of the trials. */
     public SearchResult {
         trials = List.copyOf(trials);
     }
 
-    /** That of the winner. Its score flatters it, as it was picked by it: judge the model on other rows. */
+    /**
+     * Returns the winning trial. Its score is optimistic because the search selected it, so evaluate the model on
+     * separate test rows.
+     */
     public Trial best() {
         return trials.get(0);
     }
 
+    /** Returns the failed trials, each of which includes its reason. */
     public List<Trial> failures() {
         return trials.stream().filter(trial -> trial.failure().isPresent()).toList();
     }

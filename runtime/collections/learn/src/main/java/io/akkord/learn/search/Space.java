@@ -11,10 +11,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The settings that a search may try. It stays in the program that makes it, so its functions may be any lambdas.
+ * Defines the hyperparameter values that a search may try. A space is immutable and is never sent to workers, so its
+ * functions can be arbitrary lambdas.
  *
  * <pre>{@code
- * Space.of(Svm.rbf()).vary("cost", Svm::withCost, Values.logarithmic(0.1, 100)).map(Prepare.steps(Prepare.scale())::then)
+ * Space<Learner> space = Space.of(Svm.rbf())
+ *         .vary("cost", Svm::withCost, Values.logarithmic(0.1, 100))
+ *         .map(Prepare.steps(Prepare.scale())::then);
  * }</pre>
  */
 public final class Space<T> {
@@ -31,12 +34,18 @@ public final class Space<T> {
         this.maker = maker;
     }
 
-    /** With nothing to vary yet. */
+    /** Creates a space that contains only the given base configuration. */
     public static <T> Space<T> of(T start) {
         return new Space<>(List.of(), values -> start);
     }
 
-    /** With one more parameter, which is set after the earlier ones. */
+    /**
+     * Returns a space with one more hyperparameter, which is applied after the existing hyperparameters.
+     *
+     * @param name a unique name for use in candidate titles
+     * @param setter a function that returns a configuration with the value applied, such as {@code Svm::withCost}
+     * @param values the values to try
+     */
     @SuppressWarnings("unchecked") // the value at its place comes from these values
     public <V> Space<T> vary(String name, BiFunction<T, V, T> setter, Values<V> values) {
         if (parameters.stream().anyMatch(earlier -> earlier.name.equals(name))) {
@@ -49,7 +58,7 @@ public final class Space<T> {
                 chosen -> setter.apply(maker.apply(chosen), (V) chosen.get(place)));
     }
 
-    /** Makes something else of each setting, such as a learner with a preparation before it. */
+    /** Returns a space that applies a function to every configuration, for example to add preprocessing steps. */
     public <R> Space<R> map(Function<T, R> next) {
         return new Space<>(parameters, maker.andThen(next));
     }

@@ -10,14 +10,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cross-validation of one candidate.
+ * Holds the cross-validation result of one candidate in one round of a search.
  *
- * @param candidate its index in {@link Search#candidates()}
- * @param round from 1
- * @param metric is null if there is a scorer
- * @param scores of each fold, except those that lack the class of its scorer; none if it has failed
- * @param failure why it was refused, or that it diverged
- * @param scorer is present if the search goes by another score than a constant of {@link Metric}
+ * @param candidate the index in {@link Search#candidates()}
+ * @param title the candidate's title
+ * @param round the round number, starting at 1
+ * @param metric the optimized metric, or null if {@code scorer} is present
+ * @param scores the score of each fold, omitting folds that lack the scorer's class; empty if the trial failed
+ * @param failure the reason why the candidate was rejected or diverged
+ * @param scorer the optimized score if it is not a {@link Metric} constant
  */
 public record Trial(
         int candidate,
@@ -28,10 +29,12 @@ public record Trial(
         Optional<String> failure,
         @Added Optional<Scorer> scorer) {
 
+    /** Creates a trial that was scored with a standard metric. */
     public Trial(int candidate, String title, int round, Metric metric, List<Double> scores, Optional<String> failure) {
         this(candidate, title, round, metric, scores, failure, Optional.empty());
     }
 
+    /** Creates a trial, copying the scores and discarding the metric if a scorer is present. */
     public Trial {
         scores = List.copyOf(scores);
         metric = scorer.isPresent() ? null : metric;
@@ -41,7 +44,7 @@ public record Trial(
         return scorer.orElseGet(() -> Objects.requireNonNull(metric));
     }
 
-    /** The mean of the scores; NaN if it has failed. */
+    /** Returns the mean score over the folds, or NaN if the trial failed. */
     public double score() {
         return scores.stream().mapToDouble(each -> each).average().orElse(Double.NaN);
     }
@@ -55,7 +58,7 @@ public record Trial(
         return failure.isPresent() ? 0 : used().merit(score());
     }
 
-    /** For workers. */
+    /** Converts this trial to a leaderboard entry. This method is public only so that workers can call it. */
     public Standing standing() {
         return new Standing(reached(), merit(), toString());
     }

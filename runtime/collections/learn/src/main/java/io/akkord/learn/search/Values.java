@@ -6,7 +6,10 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.function.DoubleFunction;
 
-/** What a parameter may be. */
+/**
+ * Defines the possible values of one hyperparameter. Grid search requires a list of values, whereas random search also
+ * accepts ranges.
+ */
 public final class Values<V> {
     /** So that a number that was drawn can be read, and typed into a program as it is. */
     private static final MathContext DIGITS = new MathContext(4);
@@ -19,13 +22,14 @@ public final class Values<V> {
         this.quantile = quantile;
     }
 
-    /** One of these. */
+    /** Returns a choice among the given values, of which there must be at least one. */
     @SafeVarargs
     @SuppressWarnings("varargs") // they are only copied
     public static <V> Values<V> of(V... values) {
         return of(List.of(values));
     }
 
+    /** Returns a choice among the given values, of which there must be at least one. */
     public static <V> Values<V> of(List<V> values) {
         List<V> listed = List.copyOf(values);
         if (listed.isEmpty()) {
@@ -34,19 +38,22 @@ public final class Values<V> {
         return new Values<>(listed, share -> listed.get((int) (share * listed.size())));
     }
 
-    /** A whole number, both ends included. */
+    /** Returns a uniform distribution of integers that includes both bounds. */
     public static Values<Integer> whole(int least, int most) {
         requireRange(least, most);
         return new Values<>(List.of(), share -> (int) (least + (long) (share * (most + 1L - least))));
     }
 
-    /** Any number between two, with four digits. */
+    /** Returns a uniform distribution between two bounds. Drawn values are rounded to four significant digits. */
     public static Values<Double> uniform(double least, double most) {
         requireRange(least, most);
         return new Values<>(List.of(), share -> rounded(least + share * (most - least), least, most));
     }
 
-    /** As {@link #uniform}, but each order of magnitude is as likely as another. */
+    /**
+     * Returns a log-uniform distribution between two positive bounds, in which every order of magnitude is equally
+     * likely. Drawn values are rounded to four significant digits.
+     */
     public static Values<Double> logarithmic(double least, double most) {
         requireRange(least, most);
         if (least <= 0) {

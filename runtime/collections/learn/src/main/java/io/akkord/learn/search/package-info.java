@@ -1,4 +1,7 @@
-/** Searches for the best settings of a learner, as one graph that grows. Values, for any thread. */
+/**
+ * Tunes hyperparameters with grid search, random search and successive halving, all within one dynamic graph. Searches
+ * and results can be shared between threads.
+ */
 @NullMarked
 package io.akkord.learn.search;
 

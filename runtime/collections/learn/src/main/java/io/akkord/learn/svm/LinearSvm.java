@@ -20,8 +20,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A linear support vector machine with the squared hinge loss, one class against the rest, or for a number with the squared error beyond
- * epsilon. It needs every value, and rows may have weights. It finds the optimum of all rows, however many there are.
+ * Fits a linear support vector machine to any number of rows. Classification uses the one-vs-rest squared hinge loss,
+ * and regression uses the squared epsilon-insensitive loss. Rows may have sample weights but no missing values.
+ *
+ * @param cost the inverse regularization strength
+ * @param epsilon the largest regression error that is not penalized
+ * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param seed a seed that only trainings started by the previous release use
  */
 public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) implements Learner {
 
@@ -29,37 +34,42 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
     private static final double TOLERANCE = 1e-7;
     private static final int MOST_PASSES = 50_000;
 
+    /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LinearSvm {
         Require.positive("the cost", cost);
         Require.notNegative("epsilon", epsilon);
         DatasetShards.check(pileBytes);
     }
 
-    /** @param cost of a row on the wrong side, scikit-learn's {@code C}, commonly 1 */
+    /**
+     * Creates a learner with the given penalty for margin violations ({@code C} in scikit-learn). A typical cost is 1.
+     */
     public static LinearSvm ofCost(double cost) {
         return new LinearSvm(cost, 0, DatasetShards.USUAL_BYTES, 0);
     }
 
-    /** For a number: the error that costs nothing; 0 unless given. */
+    /** Returns a copy that does not penalize regression errors up to the given size. The default is 0. */
     public LinearSvm withEpsilon(double value) {
         return new LinearSvm(cost, value, pileBytes, seed);
     }
 
     /**
-     * Sets the size of a shard, which is the most {@linkplain Dataset#bytes() bytes} of data that one task holds. The default is
-     * 32 MiB of dense rows or 128 MiB of sparse ones, and exactly 32 MiB stands for it. With larger data, each pass adds up the
-     * gradients of all partitions.
+     * Returns a copy that trains in a single task for datasets up to the given {@linkplain Dataset#bytes() size}. For
+     * larger datasets, each pass sums the gradients of all partitions.
+     *
+     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows. A value of exactly 32 MiB selects the
+     * default.
      */
     public LinearSvm withShardBytes(long bytes) {
         return new LinearSvm(cost, epsilon, bytes, seed);
     }
 
-    /** This is the earlier name of {@link #withShardBytes}. */
+    /** Calls {@link #withShardBytes}, which is the preferred name. */
     public LinearSvm withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }
 
-    /** The optimum does not depend on the seed. Only trainings that the last release began use it. */
+    /** Returns a copy with the given seed. The seed affects only trainings that the previous release started. */
     public LinearSvm withSeed(long value) {
         return new LinearSvm(cost, epsilon, pileBytes, value);
     }
@@ -89,7 +99,7 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
                 .toList();
     }
 
-    /** For workers. */
+    /** Builds the model from the solver's result. This method is public only so that workers can call it. */
     public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
@@ -104,7 +114,10 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
         return Task.combine(LinearSvm::mean, Task.literal(data), Task.gather(fitted));
     }
 
-    /** For workers. */
+    /**
+     * Averages the per-shard solutions of the previous release's algorithm. This method is public only so that workers
+     * can call it.
+     */
     public static Model mean(Dataset data, List<double[]> planes) {
         double[] mean = new double[planes.get(0).length];
         Arrays.setAll(mean, at -> planes.stream().mapToDouble(each -> each[at]).sum() / planes.size());

@@ -22,8 +22,21 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * A support vector machine with a kernel, for classes or a number. It needs every value, and wants features of like scale. The weight
- * of a row multiplies its cost. Data beyond one shard is fitted as a cascade: the support vectors of the shards are fitted again, together.
+ * Fits a kernel support vector machine for classification or regression, like scikit-learn's {@code SVC} and
+ * {@code SVR}.
+ *
+ * <p>Features must have no missing values and should have similar scales. A row's sample weight multiplies its cost.
+ * Data larger than one shard is fitted as a cascade, which fits each shard and then refits the combined support
+ * vectors.
+ *
+ * <pre>{@code
+ * Learner learner = Prepare.steps(Prepare.scale()).then(Svm.rbf().withCost(10).withProbabilities());
+ * }</pre>
+ *
+ * @param solver the kernel and its hyperparameters
+ * @param hasProbabilities whether class probabilities are calibrated
+ * @param pileRows the shard size that {@link #withShardRows} sets
+ * @param seed the random seed for shards and calibration folds
  */
 public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) implements Learner {
 
@@ -40,16 +53,17 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     /** Enough for a curve with two parameters. */
     private static final double ROWS_TO_CALIBRATE = 10_000;
 
+    /** Creates a learner, rejecting a shard size that is out of range. */
     public Svm {
         Require.within("the number of rows in a shard", pileRows, FEWEST_PILE_ROWS, Solver.MOST_ROWS);
     }
 
-    /** With the kernel {@code exp(-gamma |x - y|^2)}. */
+    /** Creates a learner with the radial basis function kernel {@code exp(-gamma |x - y|^2)}. */
     public static Svm rbf() {
         return of(Solver.of(Solver.Kernel.RBF, 1));
     }
 
-    /** With the kernel {@code (gamma x.y + offset)^degree}. */
+    /** Creates a learner with the polynomial kernel {@code (gamma x.y + offset)^degree}. */
     public static Svm polynomial(int degree) {
         return of(Solver.of(Solver.Kernel.POLYNOMIAL, degree));
     }
@@ -58,49 +72,61 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         return new Svm(solver, false, USUAL_PILE_ROWS, 0);
     }
 
-    /** Of a row on the wrong side, commonly called C; 1 unless given. */
+    /** Returns a copy with the given penalty for margin violations ({@code C} in scikit-learn). The default is 1. */
     public Svm withCost(double cost) {
         return with(solver.withCost(cost));
     }
 
-    /** Unless given, 1 by the number of features and by the variance of all their values. */
+    /**
+     * Returns a copy with the given kernel coefficient. The default is {@code 1 / (features * variance)}, like
+     * {@code gamma="scale"} in scikit-learn.
+     */
     public Svm withGamma(double gamma) {
         return with(solver.withGamma(gamma));
     }
 
-    /** Of a polynomial kernel; 0 unless given. */
+    /**
+     * Returns a copy with the given constant term of a polynomial kernel ({@code coef0} in scikit-learn). The default
+     * is 0.
+     */
     public Svm withOffset(double offset) {
         return with(solver.withOffset(offset));
     }
 
-    /** For a number: the error that costs nothing; 0.1 unless given. */
+    /** Returns a copy that does not penalize regression errors up to the given size. The default is 0.1. */
     public Svm withEpsilon(double epsilon) {
         return with(solver.withEpsilon(epsilon));
     }
 
-    /** Calibrates probabilities of classes on five folds, each of which is another training. The most probable class is predicted. */
+    /**
+     * Returns a copy that calibrates class probabilities on five folds, which requires five additional fits. The model
+     * then predicts the most probable class.
+     */
     public Svm withProbabilities() {
         return new Svm(solver, true, pileRows, seed);
     }
 
     /**
-     * Sets the size of a shard, which is the most rows that a task in the first layer of the cascade holds. Up to this many rows,
-     * the optimum is exact. By default, for which exactly 5,000 stands, data of up to 250,000 rows and 128 MiB is one shard.
+     * Returns a copy with the given maximum number of rows per shard in the first level of the cascade. The solution is
+     * exact if the data fits into one shard.
+     *
+     * <p>By default, a single shard holds up to 250,000 rows and 128 MiB. A value of exactly 5,000 selects the default.
      */
     public Svm withShardRows(int rows) {
         return new Svm(solver, hasProbabilities, rows, seed);
     }
 
-    /** This is the earlier name of {@link #withShardRows}. */
+    /** Calls {@link #withShardRows}, which is the preferred name. */
     public Svm withPileRows(int rows) {
         return withShardRows(rows);
     }
 
+    /** Returns a copy with the given seed for shards and calibration folds. The default is 0. */
     public Svm withSeed(long value) {
         return new Svm(solver, hasProbabilities, pileRows, value);
     }
 
-    /** For workers. */
+    /** Returns a copy with other solver settings. This method is public only so that workers can call it. */
     public Svm with(Solver other) {
         return new Svm(other, hasProbabilities, pileRows, seed);
     }
@@ -172,12 +198,15 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
                 .toList();
     }
 
-    /** For workers. */
+    /** Returns one calibration fold. This method is public only so that workers can call it. */
     public Split fold(Dataset data, int index) {
         return folds(data).get(index);
     }
 
-    /** For workers. */
+    /**
+     * Returns a task that computes the margins of one calibration fold. This method is public only so that workers can
+     * call it.
+     */
     public Task<Examples> marginsOfFold(Dataset training, Dataset test) {
         return Task.combine(
                 Calibration::margins,

@@ -14,15 +14,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A vector machine with a kernel.
+ * Represents a fitted kernel support vector machine.
  *
- * @param text as libsvm saves and loads it; labels are the indices of the classes, and features count from 1
+ * @param layout the features that the model accepts
+ * @param target the label that the model predicts
+ * @param text the model in libsvm's text format, with class indices as labels and features numbered from 1
  */
 public record SvmModel(Layout layout, Target target, String text) implements Model {
 
     private static final String FILE = "libsvm.txt";
 
-    /** For workers. */
+    /** Builds a model from libsvm's text format. This method is public only so that workers can call it. */
     public static Model of(Dataset data, String text) {
         return new SvmModel(data.layout(), data.target(), text);
     }
@@ -32,6 +34,7 @@ public record SvmModel(Layout layout, Target target, String text) implements Mod
         out.file(FILE, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Reads the saved form of a kernel SVM. Applications call {@code Models.load} instead. */
     public static SvmModel read(ModelReader in) throws IOException {
         String text = new String(in.file(FILE), StandardCharsets.UTF_8);
         MachineText.check(text, in.layout(), in.target());

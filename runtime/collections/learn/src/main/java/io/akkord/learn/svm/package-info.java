@@ -1,4 +1,4 @@
-/** Support vector machines: with kernels on libsvm, and linear ones on liblinear. Values, for any thread. */
+/** Provides kernel and linear support vector machines. Learners and models can be shared between threads. */
 @NullMarked
 package io.akkord.learn.svm;
 

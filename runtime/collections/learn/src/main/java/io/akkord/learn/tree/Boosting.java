@@ -25,9 +25,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Gradient boosting, for classes or a number: each round adds a tree that corrects the earlier ones, and with more than two classes one
- * for each. LightGBM grows the trees. Rows may be sparse and have weights and missing values, and texts are split as categories. Every
- * tree sees all rows as long as their bins fit into a worker's memory. Each checkpointed task grows a stretch of rounds.
+ * Fits gradient-boosted trees for classification or regression with LightGBM. Each round adds a tree that corrects the
+ * earlier trees, or one tree per class if there are more than two classes.
+ *
+ * <p>Rows may be sparse and have sample weights and missing values. String features are treated as categories. Every
+ * tree uses all rows as long as the binned data fits into a worker's memory. Training is checkpointed after each group
+ * of rounds. Workers need OpenMP, but prediction needs no native library.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Model model = akkord.compute(Boosting.ofRounds(500).withRate(0.05).withEarlyStopping(20).fit(data));
+ * }</pre>
+ *
+ * @param rounds the maximum number of boosting rounds
+ * @param rate the learning rate
+ * @param growth the limits on the growth of each tree
+ * @param stretch the number of trees per task that {@link #withStretch} sets
+ * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param seed the random seed
+ * @param options the loss, categorical features and validation settings, if any are set
  */
 public record Boosting(
         int rounds,
@@ -45,10 +61,12 @@ public record Boosting(
     private static final int USUAL_LEAF_ROWS = 20;
     private static final int USUAL_STRETCH = 100;
 
+    /** Creates a learner with the default loss and without validation. */
     public Boosting(int rounds, double rate, Growth growth, int stretch, long pileBytes, long seed) {
         this(rounds, rate, growth, stretch, pileBytes, seed, Optional.empty());
     }
 
+    /** Creates a learner, rejecting hyperparameters that are out of range. */
     public Boosting {
         Require.atLeast("the number of rounds", rounds, 1);
         Require.share("the learning rate", rate);
@@ -56,7 +74,10 @@ public record Boosting(
         DatasetShards.check(pileBytes);
     }
 
-    /** With a learning rate of 0.1, and trees of at most 31 leaves with 20 rows or more. */
+    /**
+     * Creates a learner with the given number of rounds, a learning rate of 0.1, and at most 31 leaves of at least 20
+     * rows per tree.
+     */
     public static Boosting ofRounds(int rounds) {
         return new Boosting(
                 rounds,
@@ -67,93 +88,129 @@ public record Boosting(
                 0);
     }
 
-    /** The share of its correction that a round applies. */
+    /** Returns a copy with the given learning rate, which must be greater than 0 and at most 1. The default is 0.1. */
     public Boosting withRate(double value) {
         return new Boosting(rounds, value, growth, stretch, pileBytes, seed, options);
     }
 
-    /** The most splits between the root and a leaf; any number unless given. */
+    /**
+     * Returns a copy with the given maximum tree depth ({@code max_depth} in scikit-learn). The depth is unlimited by
+     * default.
+     */
     public Boosting withDepth(int depth) {
         return with(growth.withDepth(depth));
     }
 
-    /** The most leaves of a tree. */
+    /**
+     * Returns a copy with the given maximum number of leaves per tree ({@code max_leaf_nodes} in scikit-learn). The
+     * default is 31.
+     */
     public Boosting withLeaves(int leaves) {
         return with(growth.withLeaves(leaves));
     }
 
-    /** The fewest rows that a leaf has. */
+    /**
+     * Returns a copy with the given minimum number of rows per leaf ({@code min_samples_leaf} in scikit-learn). The
+     * default is 20.
+     */
     public Boosting withLeafRows(int rows) {
         return with(growth.withLeafRows(rows));
     }
 
-    /** The share of the features that a split chooses from; all unless given. */
+    /**
+     * Returns a copy that considers the given fraction of the features at each split ({@code max_features} in
+     * scikit-learn). The default is 1.
+     */
     public Boosting withFeatureShare(double share) {
         return with(growth.withFeatureShare(share));
     }
 
     /**
-     * Sets how many trees one task grows, which is what a kill loses. By default, which the value 100 stands for, it grows 100 trees,
-     * or more if the data is so small that they take only seconds.
+     * Returns a copy that grows the given number of trees per task, which bounds the work that a crash loses.
+     *
+     * <p>By default, a task grows 100 trees, or more if the dataset is so small that they take only seconds. A value of
+     * exactly 100 selects the default.
      */
     public Boosting withStretch(int most) {
         return new Boosting(rounds, rate, growth, most, pileBytes, seed, options);
     }
 
     /**
-     * Divides data of more than so many {@linkplain Dataset#bytes() bytes} into random shards, of which each tree sees one. That may
-     * cost accuracy. By default, which the value 32 MiB stands for, only data that exceeds a worker's working memory is divided.
+     * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
+     * tree then uses only one shard, which may reduce accuracy.
+     *
+     * <p>By default, only data that exceeds a worker's working memory is divided. A value of exactly 32 MiB selects the
+     * default.
      */
     public Boosting withShardBytes(long bytes) {
         return new Boosting(rounds, rate, growth, stretch, bytes, seed, options);
     }
 
-    /** This is the earlier name of {@link #withShardBytes}. */
+    /** Calls {@link #withShardBytes}, which is the preferred name. */
     public Boosting withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }
 
+    /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Boosting withSeed(long value) {
         return new Boosting(rounds, rate, growth, stretch, pileBytes, value, options);
     }
 
-    /** Predicts the median of a number instead of its mean, which outliers do not disturb. */
+    /**
+     * Returns a copy that minimizes the absolute error. The model then predicts the median, which is robust to
+     * outliers.
+     */
     public Boosting withAbsoluteLoss() {
         return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.ABSOLUTE, 0, 0.5)));
     }
 
-    /** Predicts a quantile of a number. With 0.9, nine in ten labels are at most the prediction. */
+    /**
+     * Returns a copy that predicts a quantile strictly between 0 and 1. With 0.9, about nine in ten labels are at most
+     * the prediction.
+     */
     public Boosting withQuantileLoss(double quantile) {
         Require.that(quantile > 0 && quantile < 1, "the quantile", quantile, "a number between 0 and 1");
         return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.QUANTILE, 0, quantile)));
     }
 
-    /** Predicts the mean of counts or rates. Labels must not be negative, and predictions are always positive. */
+    /**
+     * Returns a copy that minimizes the Poisson loss, for counts or rates. Labels must not be negative, and predictions
+     * are always positive.
+     */
     public Boosting withPoissonLoss() {
         return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.POISSON, 0, 0)));
     }
 
-    /** Splits these numeric features as categories without an order, as it always does with texts. */
+    /**
+     * Returns a copy that treats the given numeric features as unordered categories. String features are always
+     * categorical.
+     */
     public Boosting withCategories(String... features) {
         return with(given().withCategories(List.of(features)));
     }
 
     /**
-     * Stops when the validation loss has not improved for so many rounds, and keeps the rounds up to the best one. Unless other
-     * validation rows are given, a tenth of the rows is set aside.
+     * Returns a copy that stops when the validation loss has not improved for {@code patience} rounds, and keeps the
+     * rounds up to the best loss. By default, 10% of the rows are held out for validation.
      */
     public Boosting withEarlyStopping(int patience) {
         Require.atLeast("the patience", patience, 1);
         return with(given().withPatience(patience));
     }
 
-    /** Sets this share of the rows aside for validation, and records the {@linkplain Model#learningCurve() loss of each round}. */
+    /**
+     * Returns a copy that holds out the given fraction of the rows for validation and records a
+     * {@linkplain Model#learningCurve() learning curve}.
+     */
     public Boosting withValidationShare(double share) {
         Require.that(share > 0 && share < 1, "the validation share", share, "a number between 0 and 1");
         return with(given().withValidation(share, Optional.empty()));
     }
 
-    /** Validates on these rows, and records the loss of each round. They go through the same steps as the training rows. */
+    /**
+     * Returns a copy that validates on a separate dataset and records a learning curve. The validation rows pass
+     * through the same preprocessing steps as the training rows.
+     */
     public Boosting withValidation(Dataset rows) {
         return with(given().withValidation(0, Optional.of(rows)));
     }
@@ -213,7 +270,7 @@ public record Boosting(
                 : FormerLearners.superseded("boosting", model, () -> FormerTrees.fit(this, data));
     }
 
-    /** For workers. */
+    /** Builds the model from the completed rounds. This method is public only so that workers can call it. */
     public static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
         BoostedRounds all = plan.join(stretches);
         if (all.curve().kept() == 0) {

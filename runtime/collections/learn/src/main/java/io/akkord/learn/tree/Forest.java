@@ -19,11 +19,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A random forest, for classes or a number: each tree is grown on a bootstrap sample, with a random choice of features at each split.
- * Splits are exact. Rows may be sparse and have weights and missing values, and texts are one-hot encoded. Each checkpointed task
- * grows 10 to 25 trees, and every tree draws its sample from all rows as long as these fit into a worker's memory.
+ * Fits a random forest for classification or regression. Each tree is grown with exact splits on a bootstrap sample,
+ * choosing from a random subset of the features at each split.
  *
- * @param leaves is present if the limit of the growth was given although it equals the value that stands for the default
+ * <p>Rows may be sparse and have sample weights and missing values. String features are one-hot encoded automatically.
+ * Every tree samples from all rows as long as they fit into a worker's memory. Each task grows 10 to 25 trees and
+ * checkpoints them.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Model model = akkord.compute(Forest.ofTrees(100).withLeafRows(5).fit(data));
+ * System.out.println(model.importance());
+ * }</pre>
+ *
+ * @param trees the number of trees
+ * @param growth the limits on the growth of each tree
+ * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param seed the random seed
+ * @param leaves an explicit leaf limit, present only if it equals the value that otherwise selects the default
  */
 public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added Optional<Integer> leaves)
         implements Learner {
@@ -34,28 +47,37 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
     /** So many take about 170 MB. */
     private static final int LEAVES_OF_ALL_TREES = 1 << 22;
 
+    /** Creates a learner whose leaf limit is determined by {@code growth} alone. */
     public Forest(int trees, Growth growth, long pileBytes, long seed) {
         this(trees, growth, pileBytes, seed, Optional.empty());
     }
 
+    /** Creates a learner, requiring at least one tree and a valid shard size. */
     public Forest {
         Require.atLeast("the number of trees", trees, 1);
         DatasetShards.check(pileBytes);
     }
 
-    /** Makes a forest whose trees grow until their leaves are pure, within the limit of {@link #withLeaves}. */
+    /**
+     * Creates a learner with the given number of trees ({@code n_estimators} in scikit-learn). Trees grow until their
+     * leaves are pure or they reach the {@linkplain #withLeaves leaf limit}.
+     */
     public static Forest ofTrees(int trees) {
         return new Forest(trees, Growth.of(USUAL_LEAVES, 1), DatasetShards.USUAL_BYTES, 0);
     }
 
-    /** The most splits between the root and a leaf. */
+    /**
+     * Returns a copy with the given maximum tree depth ({@code max_depth} in scikit-learn). The depth is unlimited by
+     * default.
+     */
     public Forest withDepth(int depth) {
         return with(growth.withDepth(depth));
     }
 
     /**
-     * Limits the leaves of a tree; the splits that gain most are made first. By default the trees share four million leaves, and each
-     * may have between 4,096 and 131,072.
+     * Returns a copy with the given maximum number of leaves per tree ({@code max_leaf_nodes} in scikit-learn). Splits
+     * with the highest gain are made first. The default is about four million divided by the number of trees, clamped
+     * to the range 4,096 to 131,072.
      */
     public Forest withLeaves(int most) {
         return new Forest(
@@ -66,29 +88,40 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
                 most == USUAL_LEAVES ? Optional.of(most) : Optional.empty());
     }
 
-    /** The fewest rows of its sample that a leaf has; 1 unless given. */
+    /**
+     * Returns a copy with the given minimum number of sampled rows per leaf ({@code min_samples_leaf} in scikit-learn).
+     * The default is 1.
+     */
     public Forest withLeafRows(int rows) {
         return with(growth.withLeafRows(rows));
     }
 
-    /** The share of the features that a split chooses from. Unless given: the square root of their number for classes, else all. */
+    /**
+     * Returns a copy that considers the given fraction of the features at each split ({@code max_features} in
+     * scikit-learn). By default, classification considers the square root of the feature count, and regression
+     * considers all features.
+     */
     public Forest withFeatureShare(double share) {
         return with(growth.withFeatureShare(share));
     }
 
     /**
-     * Divides data of more than so many {@linkplain Dataset#bytes() bytes} into random shards, of which each tree sees one. That may
-     * cost accuracy. By default, which the value 32 MiB stands for, only data that exceeds a worker's working memory is divided.
+     * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
+     * tree then uses only one shard, which may reduce accuracy.
+     *
+     * <p>By default, only data that exceeds a worker's working memory is divided. A value of exactly 32 MiB selects the
+     * default.
      */
     public Forest withShardBytes(long bytes) {
         return new Forest(trees, growth, bytes, seed, leaves);
     }
 
-    /** This is the earlier name of {@link #withShardBytes}. */
+    /** Calls {@link #withShardBytes}, which is the preferred name. */
     public Forest withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }
 
+    /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Forest withSeed(long value) {
         return new Forest(trees, growth, pileBytes, value, leaves);
     }
@@ -119,7 +152,7 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
         return FormerLearners.superseded("a forest", model, () -> FormerTrees.fit(this, data));
     }
 
-    /** For workers. */
+    /** Builds the model from the completed trees. This method is public only so that workers can call it. */
     public static Model model(Dataset data, int shards, List<List<Tree>> groups) {
         TreeDetails details = new TreeDetails(Objective.usualFor(data.target(), true), shards, Optional.empty());
         return new TreeModel(

@@ -29,12 +29,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A forest, or boosted trees. It is saved as LightGBM's text, and predicts in plain Java: a service needs no native library, and no file
- * reaches one.
+ * Represents a fitted random forest or boosted ensemble, which is saved in LightGBM's text format. Loading and
+ * prediction use only Java, so a model file is never passed to native code.
  *
- * @param isForest whether the trees are averaged; else they are added up, and give the log-odds of classes
- * @param trees round after round; for more than two classes a round has one tree for each, or one tree with the shares of all
- * @param details is empty where they are the usual ones
+ * @param layout the features that the model accepts
+ * @param target the label that the model predicts
+ * @param isForest true if tree outputs are averaged, or false if they are summed, which yields log-odds for
+ *     classification
+ * @param trees the trees in round order; a multiclass round has one tree per class, or one tree with all class
+ *     proportions
+ * @param details the objective, shard count and learning curve, or empty for the defaults
  */
 public record TreeModel(
         Layout layout, Target target, boolean isForest, List<Tree> trees, @Added Optional<TreeDetails> details)
@@ -42,11 +46,13 @@ public record TreeModel(
 
     private static final String FILE = "lightgbm.txt";
 
+    /** Creates a model, copying the list of trees and dropping details that equal the defaults. */
     public TreeModel {
         trees = List.copyOf(trees);
         details = details.filter(given -> !given.equals(TreeDetails.usualFor(target, isForest)));
     }
 
+    /** Creates a model with the default objective and no learning curve. */
     public TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) {
         this(layout, target, isForest, trees, Optional.empty());
     }
@@ -55,7 +61,7 @@ public record TreeModel(
         return Task.combine(TreeModel::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
     }
 
-    /** For workers. */
+    /** Builds a model from groups of trees. This method is public only so that workers can call it. */
     public static Model joined(Dataset data, boolean isForest, List<List<Tree>> grown) {
         return new TreeModel(
                 data.layout(),
@@ -65,9 +71,10 @@ public record TreeModel(
     }
 
     /**
-     * Reads a text that LightGBM has saved. It does not name classes, so they are called 0, 1 and so on.
+     * Parses a model in LightGBM's text format. The format has no class names, so the classes are named {@code 0},
+     * {@code 1} and so on.
      *
-     * @throws LearnException if it was trained on categories of pandas, for which {@code Models.load} adds a step
+     * @throws LearnException if the model uses pandas categories, which require {@code Models.load}
      */
     public static TreeModel ofText(String text) {
         if (LightGbmFile.read(text) instanceof TreeModel model) {
@@ -76,7 +83,7 @@ public record TreeModel(
         throw new LearnException("the LightGBM text was trained on categories of pandas; read it with Models.load");
     }
 
-    /** Returns the text that LightGBM reads. */
+    /** Returns this model in LightGBM's text format. */
     public String text() {
         return text(List.of());
     }
@@ -90,8 +97,8 @@ public record TreeModel(
     }
 
     /**
-     * Returns into how many shards the training rows were divided, of which each tree has seen one. It is 1 if every tree could see
-     * all rows, and for models of other tools and of releases that did not record it.
+     * Returns the number of shards into which the training rows were divided. The result is 1 if every tree had access
+     * to all rows, and for imported or older models that do not record a shard count.
      */
     public int shards() {
         return detailsOrUsual().shards();
@@ -119,6 +126,7 @@ public record TreeModel(
         return StepFolding.fold(steps, trees).map(folded -> new TreeModel(raw, target, isForest, folded, details));
     }
 
+    /** Reads the saved form of a tree model. Applications call {@code Models.load} instead. */
     public static TreeModel read(ModelReader in) throws IOException {
         boolean isForest = in.setting("forest", Boolean.class);
         TreeDetails details = TreeDetails.read(in, isForest);
@@ -127,7 +135,7 @@ public record TreeModel(
         return new TreeModel(in.layout(), in.target(), isForest, trees, Optional.of(details));
     }
 
-    /** By how much the splits of each feature lowered the loss. */
+    /** Returns each feature's fraction of the total split gain, in descending order. */
     @Override
     public Map<String, Double> importance() {
         double[] gains = new double[layout.width()];

@@ -1,4 +1,7 @@
-/** Random forests and gradient boosting, whose trees LightGBM grows. Values, for any thread. */
+/**
+ * Provides random forests, implemented in Java, and gradient boosting, implemented with LightGBM. Learners and models
+ * can be shared between threads.
+ */
 @NullMarked
 package io.akkord.learn.tree;
 

@@ -12,14 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes each image by chance whenever a step takes it, so that a network learns what does not depend on such changes. The changes are
- * {@link ImageStep}s, which know 256 levels from black to white; what comes from outside of an image is black.
+ * Randomly alters each training image every time it is used, so that a network learns to ignore such variations. The
+ * alterations are {@link ImageStep}s, which use 256 intensity levels and fill areas outside the image with black.
  *
- * @param white the sample that stands for it; black is 0
- * @param shift in pixels along each axis, at most
- * @param crop the least share of height and width that is kept, and brought back to the whole size
- * @param degrees to either side, at most
- * @param brightness by which share it goes up or down, at most
+ * <pre>{@code
+ * Augmentation augmentation = Augmentation.ofSamplesUpTo(1).withFlips().withShifts(2).withRotations(10);
+ * }</pre>
+ *
+ * @param white the pixel value that represents white; black is 0
+ * @param flips whether half of the images are mirrored horizontally
+ * @param shift the maximum shift along each axis, in pixels
+ * @param crop the minimum fraction of the height and width that a crop keeps
+ * @param degrees the maximum rotation in either direction
+ * @param brightness the maximum relative change in brightness
  */
 public record Augmentation(double white, boolean flips, int shift, double crop, double degrees, double brightness) {
     private static final int WHITE = 255;
@@ -35,6 +40,7 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
         BRIGHTNESS
     }
 
+    /** Creates an augmentation, rejecting settings that are out of range. */
     public Augmentation {
         Require.positive("the sample of white", white);
         Require.that(shift >= 0 && shift <= 1000, "the shift", shift, "0 to 1000 pixels");
@@ -43,28 +49,37 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
         Require.belowOne("the change of brightness", brightness);
     }
 
-    /** No change yet, for images whose samples go from 0 to this one, such as 1 or 255. */
+    /**
+     * Creates an augmentation with no alterations enabled, for pixel values from 0 to {@code white}, such as 1 or 255.
+     */
     public static Augmentation ofSamplesUpTo(double white) {
         return new Augmentation(white, false, 0, 1, 0, 0);
     }
 
-    /** Mirrors half of the images, left to right. */
+    /** Returns a copy that mirrors each image horizontally with a probability of one half. */
     public Augmentation withFlips() {
         return new Augmentation(white, true, shift, crop, degrees, brightness);
     }
 
+    /** Returns a copy that shifts images along each axis by up to the given number of pixels, from 0 to 1,000. */
     public Augmentation withShifts(int pixels) {
         return new Augmentation(white, flips, pixels, crop, degrees, brightness);
     }
 
+    /**
+     * Returns a copy that crops images to at least the given fraction of their height and width, and resizes them to
+     * the original size.
+     */
     public Augmentation withCrops(double leastShare) {
         return new Augmentation(white, flips, shift, leastShare, degrees, brightness);
     }
 
+    /** Returns a copy that rotates images in either direction by up to the given angle, from 0 to 180 degrees. */
     public Augmentation withRotations(double mostDegrees) {
         return new Augmentation(white, flips, shift, crop, mostDegrees, brightness);
     }
 
+    /** Returns a copy that raises or lowers the brightness by up to the given fraction, which must be less than 1. */
     public Augmentation withBrightness(double mostShare) {
         return new Augmentation(white, flips, shift, crop, degrees, mostShare);
     }

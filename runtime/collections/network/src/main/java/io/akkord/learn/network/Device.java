@@ -1,10 +1,14 @@
 package io.akkord.learn.network;
 
-/** Where the gradients of a {@link Network} are computed. The last bits of its weights depend on it. */
+/**
+ * Selects where the gradients of a {@link Network} are computed. The device affects the last bits of the trained
+ * weights.
+ */
 public enum Device {
-    /** On any worker: on its GPU if it was built for one and has one, else on its processor. */
+    /** Runs on any worker, using a GPU if the worker has a GPU and the CUDA build of libtorch. */
     ANY,
+    /** Runs on the CPU of any worker. */
     CPU,
-    /** On workers that have the resource {@code gpu}, of which each task takes one. */
+    /** Runs only on workers with the resource {@code gpu}. Each task occupies one unit of the resource. */
     GPU
 }

@@ -4,39 +4,49 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Require;
 
 /**
- * What a network makes small: the mean of it over the rows, by their weights.
+ * Selects the loss function whose weighted mean a network minimizes.
  *
- * @param threshold of Huber's, in units of the label; 1 for the others
+ * @param kind the loss function
+ * @param threshold the Huber threshold in units of the label, or 1 for other losses
  */
 public record Loss(Kind kind, double threshold) {
 
+    /** Lists the supported loss functions. */
     public enum Kind {
+        /** Selects cross-entropy, for classification. */
         CROSS_ENTROPY,
+        /** Selects the squared error, for regression. */
         SQUARED,
+        /** Selects the absolute error, for regression. */
         ABSOLUTE,
+        /** Selects the Huber loss, for regression. */
         HUBER
     }
 
+    /** Creates a loss, requiring a finite, positive threshold. */
     public Loss {
         Require.positive("the threshold of the loss", threshold);
     }
 
-    /** For classes. */
+    /** Returns the cross-entropy loss, which is the default for classification. */
     public static Loss crossEntropy() {
         return new Loss(Kind.CROSS_ENTROPY, 1);
     }
 
-    /** For numbers: the network learns their mean. */
+    /** Returns the squared error, which is the default for regression and makes the network predict the mean. */
     public static Loss squared() {
         return new Loss(Kind.SQUARED, 1);
     }
 
-    /** For numbers: the network learns their median. */
+    /** Returns the absolute error, which makes a regression network predict the median. */
     public static Loss absolute() {
         return new Loss(Kind.ABSOLUTE, 1);
     }
 
-    /** For numbers: squared up to an error of this size, absolute beyond. */
+    /**
+     * Returns the Huber regression loss, which is quadratic for errors up to the threshold and linear for larger
+     * errors.
+     */
     public static Loss huber(double threshold) {
         return new Loss(Kind.HUBER, threshold);
     }

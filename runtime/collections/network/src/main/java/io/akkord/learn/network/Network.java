@@ -12,14 +12,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A neural network, for classes or a number. The layers are the hidden ones: a dense layer with an output for each class, or one for
- * the number, follows by itself. What it fits is an {@link io.akkord.learn.onnx.OnnxModel}, which needs no libtorch.
+ * Trains a feedforward neural network for classification or regression with libtorch.
  *
- * @param loss none for that which fits the target: cross-entropy, or squared
- * @param batch the rows of one step, at most
- * @param shards into how many tasks each step is cut. The weights depend on it in their last bits, and never on the number of workers
- * @param seed of the first weights, the order of rows, dropout, augmentation and the choice of validation rows
- * @param validation is present if rows are set aside to measure the loss after each epoch
+ * <p>You specify the hidden layers, and Akkord appends a dense output layer that matches the target. Features must be
+ * numeric without missing values, and should be scaled. The result is an {@link io.akkord.learn.onnx.OnnxModel}, which
+ * predicts without libtorch.
+ *
+ * <pre>{@code
+ * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+ * Learner learner = Prepare.steps(Prepare.scale()).then(Network.dense(64, 32).withEarlyStopping(10));
+ * Model model = akkord.compute(learner.fit(data));
+ * }</pre>
+ *
+ * @param layers the hidden layers in order
+ * @param optimiser the optimizer and its learning rate
+ * @param loss the loss, or empty to use cross-entropy for classification and the squared error for regression
+ * @param epochs the maximum number of passes over the training rows
+ * @param batch the maximum number of rows per training step
+ * @param shards the number of tasks that share each training step
+ * @param augmentation the image augmentation, if any
+ * @param device the device that computes gradients
+ * @param seed the seed for initial weights, row order, dropout, augmentation and the validation split
+ * @param validation the validation settings, if rows are held out
  */
 public record Network(
         List<Layer> layers,
@@ -38,17 +52,21 @@ public record Network(
     private static final double VALIDATION_SHARE = 0.1;
 
     /**
-     * How a training uses validation rows.
+     * Configures validation during training.
      *
-     * @param patience after how many epochs without a lower validation loss the training stops; 0 if it does not stop early
+     * @param share the fraction of the rows to hold out
+     * @param patience the number of epochs without improvement after which training stops, or 0 to disable early
+     *     stopping
      */
     public record Validation(double share, int patience) {
+        /** Creates the settings, requiring a fraction strictly between 0 and 1 and a non-negative patience. */
         public Validation {
             Require.that(share > 0 && share < 1, "the validation share", share, "a number between 0 and 1");
             Require.atLeast("the patience", patience, 0);
         }
     }
 
+    /** Creates a learner without validation. */
     public Network(
             List<Layer> layers,
             Optimiser optimiser,
@@ -62,6 +80,7 @@ public record Network(
         this(layers, optimiser, loss, epochs, batch, shards, augmentation, device, seed, Optional.empty());
     }
 
+    /** Creates a learner, requiring a positive epoch count, a positive batch size, and 1 to 256 shards. */
     public Network {
         layers = List.copyOf(layers);
         Require.atLeast("the number of epochs", epochs, 1);
@@ -69,59 +88,84 @@ public record Network(
         Require.that(shards >= 1 && shards <= MOST_SHARDS, "the number of shards", shards, "1 to " + MOST_SHARDS);
     }
 
-    /** With Adam at a rate of 0.001, for 200 epochs of batches of 200 rows, in one shard. */
+    /**
+     * Creates a network with the given hidden layers. By default, training uses Adam with a learning rate of 0.001, 200
+     * epochs, batches of 200 rows, and one shard.
+     */
     public static Network of(Layer... layers) {
         return new Network(
                 List.of(layers), Optimiser.adam(0.001), Optional.empty(), 200, 200, 1, Optional.empty(), Device.ANY, 0);
     }
 
-    /** A multilayer perceptron: dense layers of so many units, each with a ReLU. */
+    /**
+     * Creates a multilayer perceptron with ReLU activations and the given layer sizes ({@code hidden_layer_sizes} in
+     * scikit-learn).
+     */
     public static Network dense(int... units) {
         Stream<Layer> hidden = IntStream.of(units).boxed().flatMap(each -> Stream.of(Layer.dense(each), Layer.relu()));
         return of(Stream.concat(Stream.of(Layer.flatten()), hidden).toArray(Layer[]::new));
     }
 
+    /** Returns a copy with the given optimizer. The default is {@code Optimiser.adam(0.001)}. */
     public Network withOptimiser(Optimiser value) {
         return new Network(layers, value, loss, epochs, batch, shards, augmentation, device, seed, validation);
     }
 
+    /** Returns a copy with the given loss function, which must suit the dataset's target. */
     public Network withLoss(Loss value) {
         return new Network(
                 layers, optimiser, Optional.of(value), epochs, batch, shards, augmentation, device, seed, validation);
     }
 
+    /** Returns a copy with the given number of epochs ({@code max_iter} in scikit-learn). The default is 200. */
     public Network withEpochs(int value) {
         return new Network(layers, optimiser, loss, value, batch, shards, augmentation, device, seed, validation);
     }
 
+    /**
+     * Returns a copy with the given maximum batch size ({@code batch_size} in scikit-learn). The default is 200 rows.
+     */
     public Network withBatch(int rows) {
         return new Network(layers, optimiser, loss, epochs, rows, shards, augmentation, device, seed, validation);
     }
 
+    /**
+     * Returns a copy that divides each batch among 1 to 256 parallel tasks. The default is 1. The shard count affects
+     * the rounding of the weights, whereas the number of workers does not.
+     */
     public Network withShards(int value) {
         return new Network(layers, optimiser, loss, epochs, batch, value, augmentation, device, seed, validation);
     }
 
+    /** Returns a copy that randomly alters training images, which must have 1 or 3 channels. */
     public Network withAugmentation(Augmentation value) {
         return new Network(
                 layers, optimiser, loss, epochs, batch, shards, Optional.of(value), device, seed, validation);
     }
 
+    /** Returns a copy that computes gradients on the given device. The default is {@link Device#ANY}. */
     public Network withDevice(Device value) {
         return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, value, seed, validation);
     }
 
+    /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Network withSeed(long value) {
         return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, device, value, validation);
     }
 
-    /** Stops when so many epochs in a row have not lowered the loss on validation rows, and keeps the weights of the best epoch. */
+    /**
+     * Returns a copy that stops when the validation loss has not improved for {@code patience} epochs, and keeps the
+     * weights of the best epoch.
+     */
     public Network withEarlyStopping(int patience) {
         Require.atLeast("the patience", patience, 1);
         return with(new Validation(validation.map(Validation::share).orElse(VALIDATION_SHARE), patience));
     }
 
-    /** Sets this share of the rows aside for validation, and records the {@link Model#learningCurve()}. Early stopping takes 0.1 by default. */
+    /**
+     * Returns a copy that holds out the given fraction of the rows and records a
+     * {@linkplain Model#learningCurve() learning curve}. Early stopping holds out 0.1 by default.
+     */
     public Network withValidationShare(double share) {
         return with(new Validation(share, validation.map(Validation::patience).orElse(0)));
     }

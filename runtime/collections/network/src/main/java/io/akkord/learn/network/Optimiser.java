@@ -3,11 +3,18 @@ package io.akkord.learn.network;
 import io.akkord.learn.fitting.Require;
 
 /**
- * How a gradient changes the weights, by the formulas of PyTorch. It is arithmetic on plain arrays, so that all its state is a value
- * of the graph.
+ * Configures how gradients update a network's weights, following PyTorch's formulas. The optimizer's state is
+ * checkpointed with the weights.
  *
- * @param momentum how much of the mean of past gradients stays with each step: Adam's first beta
- * @param weightDecay added to the gradient as so many times the weight; by AdamW taken from the weight itself
+ * <pre>{@code
+ * Network network = Network.dense(64).withOptimiser(Optimiser.adamW(0.003).withDecay(Optimiser.Decay.COSINE));
+ * }</pre>
+ *
+ * @param kind the optimization algorithm
+ * @param rate the initial learning rate
+ * @param momentum the momentum of SGD, or the first beta of Adam
+ * @param weightDecay the L2 factor that is added to the gradient, or that AdamW applies directly to the weights
+ * @param decay the learning rate schedule
  */
 public record Optimiser(Kind kind, double rate, double momentum, double weightDecay, Decay decay) {
     private static final double MOMENTUM = 0.9;
@@ -17,21 +24,27 @@ public record Optimiser(Kind kind, double rate, double momentum, double weightDe
     /** Keeps the means of gradients that have become 0 from sinking among the subnormal numbers, which are many times as slow. */
     private static final float FLOOR = 1e-30f;
 
+    /** Lists the supported optimization algorithms. */
     public enum Kind {
+        /** Selects stochastic gradient descent with momentum. */
         SGD,
+        /** Selects the Adam algorithm. */
         ADAM,
+        /** Selects Adam with decoupled weight decay. */
         ADAM_W
     }
 
-    /** How the rate goes down from the first row of the training to its last. */
+    /** Lists the schedules by which the learning rate changes from the start to the end of training. */
     public enum Decay {
+        /** Keeps the learning rate constant. */
         NONE,
-        /** To 0 along a line. */
+        /** Reduces the learning rate linearly to 0. */
         LINEAR,
-        /** To 0 along half a wave. */
+        /** Reduces the learning rate to 0 along half a cosine wave. */
         COSINE
     }
 
+    /** Creates an optimizer, rejecting settings that are out of range. */
     public Optimiser {
         Require.positive("the rate", rate);
         Require.belowOne("the momentum", momentum);
@@ -42,28 +55,35 @@ public record Optimiser(Kind kind, double rate, double momentum, double weightDe
                 "a finite one from 0 up");
     }
 
-    /** Stochastic gradient descent with a momentum of 0.9. */
+    /** Returns stochastic gradient descent with the given learning rate and a momentum of 0.9. */
     public static Optimiser sgd(double rate) {
         return new Optimiser(Kind.SGD, rate, MOMENTUM, 0, Decay.NONE);
     }
 
+    /** Returns Adam with the given learning rate, betas of 0.9 and 0.999, and no weight decay. */
     public static Optimiser adam(double rate) {
         return new Optimiser(Kind.ADAM, rate, MOMENTUM, 0, Decay.NONE);
     }
 
-    /** With a weight decay of 0.01. */
+    /** Returns AdamW with the given learning rate and a weight decay of 0.01. */
     public static Optimiser adamW(double rate) {
         return new Optimiser(Kind.ADAM_W, rate, MOMENTUM, 0.01, Decay.NONE);
     }
 
+    /**
+     * Returns a copy with the given momentum or first beta, which must be at least 0 and less than 1. The default is
+     * 0.9.
+     */
     public Optimiser withMomentum(double value) {
         return new Optimiser(kind, rate, value, weightDecay, decay);
     }
 
+    /** Returns a copy with the given non-negative weight decay. */
     public Optimiser withWeightDecay(double value) {
         return new Optimiser(kind, rate, momentum, value, decay);
     }
 
+    /** Returns a copy with the given learning rate schedule. The rate is constant by default. */
     public Optimiser withDecay(Decay value) {
         return new Optimiser(kind, rate, momentum, weightDecay, value);
     }

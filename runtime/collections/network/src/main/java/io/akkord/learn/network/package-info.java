@@ -1,4 +1,7 @@
-/** Neural networks, trained on libtorch. What programs use are values, for any thread. */
+/**
+ * Trains neural networks with libtorch and exports them as ONNX models. Network definitions are immutable and
+ * thread-safe.
+ */
 @NullMarked
 package io.akkord.learn.network;
 
