@@ -16,7 +16,7 @@ public enum Boundary {
     /** Where the element of a place beyond the ends stands. */
     long source(long place, long length) {
         return switch (this) {
-            case CONSTANT -> throw new IllegalStateException("a constant stands nowhere");
+            case CONSTANT -> throw new IllegalStateException("constant padding has no source index");
             case EDGE -> Math.max(0, Math.min(length - 1, place));
             case WRAP -> Math.floorMod(place, length);
             case REFLECT -> length == 1 ? 0 : folded(Math.floorMod(place, 2 * (length - 1)), 2 * (length - 1), length);

@@ -73,7 +73,7 @@ public final class Chunks {
         Shapes.size(shape);
         if (chunk.length != shape.length && chunk.length != 1) {
             throw new IllegalArgumentException("chunks " + Shapes.text(chunk) + " do not fit an array of shape "
-                    + Shapes.text(shape) + "; give one length an axis");
+                    + Shapes.text(shape) + "; specify one length per axis");
         }
         int[][] lengths = new int[shape.length][];
         for (int axis = 0; axis < shape.length; axis++) {

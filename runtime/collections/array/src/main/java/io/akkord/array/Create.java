@@ -64,7 +64,7 @@ public final class Create {
 
     private static IllegalArgumentException tooMany(Number start, Number end, Number step) {
         return new IllegalArgumentException("arange from " + start + " to " + end + " by " + step
-                + " has more elements than an array can have, or no number of them");
+                + " has more elements than an array can have, or an undefined number of elements");
     }
 
     /** Returns the doubles from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step. */
@@ -129,7 +129,7 @@ public final class Create {
     public static Chunked of(Block block, Chunks chunks) {
         if (!Arrays.equals(Shapes.toLongs(block.shape()), chunks.shape())) {
             throw new IllegalArgumentException("the chunks are of shape " + Shapes.text(chunks.shape())
-                    + ", but the elements of " + Shapes.text(block.shape()));
+                    + ", but the data has shape " + Shapes.text(block.shape()));
         }
         int[] steps = new int[block.rank()];
         Arrays.fill(steps, 1);

@@ -49,7 +49,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
             return Long.parseLong(text.strip());
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "\"" + text.strip() + "\" is no index; write a whole number or a slice such as \"1:-1\"", e);
+                    "\"" + text.strip() + "\" is not an index; use an integer or a slice such as \"1:-1\"", e);
         }
     }
 
@@ -140,7 +140,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
 
     private static void requireFlags(Chunked mask) {
         if (mask.dtype() != DType.BOOLEAN) {
-            throw new IllegalArgumentException("a mask is of booleans, but this one is of " + mask.dtype()
+            throw new IllegalArgumentException("a mask must be boolean, but has type " + mask.dtype()
                     + "; compare it with something, or give indices to take");
         }
     }

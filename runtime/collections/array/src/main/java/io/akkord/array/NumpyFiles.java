@@ -59,7 +59,7 @@ public final class NumpyFiles {
     private static Chunked open(ArrayFile path, NpyShape file, Chunks chunks) {
         if (!Arrays.equals(file.shape(), chunks.shape())) {
             throw new IllegalArgumentException("the chunks are of shape " + Shapes.text(chunks.shape()) + ", but "
-                    + path + " of " + Shapes.text(file.shape()));
+                    + path + " has shape " + Shapes.text(file.shape()));
         }
         String name = path.url();
         return Chunked.of(new Node(

@@ -64,6 +64,6 @@ final class PlanText {
                         bytes(node.chunks().largest() * node.dtype().bytes())));
             }
         }
-        return text + "= " + tasks(all) + " tasks before chains of one input are joined\n";
+        return text + "= " + tasks(all) + " tasks before linear chains are fused\n";
     }
 }

@@ -113,7 +113,7 @@ public final class Products {
         for (int i = 0; i < out.length(); i++) {
             if ((first + second).indexOf(out.charAt(i)) < 0 || out.indexOf(out.charAt(i)) != i) {
                 throw new IllegalArgumentException("einsum \"" + letters + "\": the letter " + out.charAt(i)
-                        + " of the result stands in no operand, or twice in the result");
+                        + " of the result occurs in no operand, or twice in the result");
             }
         }
         return contract(a, first, b, second, out);
@@ -131,7 +131,7 @@ public final class Products {
     private static void requireLetters(String letters, Chunked array) {
         if (letters.length() != array.rank()) {
             throw new IllegalArgumentException("einstein sum subscripts string \"" + letters
-                    + "\" has another number of letters than the operand of shape " + Shapes.text(array.shape())
+                    + "\" has a different number of letters than the operand of shape " + Shapes.text(array.shape())
                     + " has axes");
         }
     }

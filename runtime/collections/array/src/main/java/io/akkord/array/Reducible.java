@@ -219,7 +219,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
     private Chunked extremum(Reduction reduction, int... axis) {
         if (axis.length > 1) {
             throw new IllegalArgumentException(
-                    reduction + " is along one axis, or through the whole array; give one axis or none");
+                    reduction + " works along one axis or on the flattened array; give one axis or none");
         }
         Expressions.requireOrder(node(), reduction.toString());
         requireSome(reduction.toString(), axis);

@@ -27,7 +27,7 @@ final class Rounding {
     /** Whole numbers to multiples of a power of ten, without a detour by doubles, which would lose digits. */
     private static Chunked tens(Chunked x, int places) {
         if (places > MOST_PLACES) {
-            throw new IllegalArgumentException("whole numbers are rounded to -" + MOST_PLACES
+            throw new IllegalArgumentException("integers can be rounded to -" + MOST_PLACES
                     + " decimals at most, not to -" + places + "; convert them to doubles first");
         }
         long unit = 1;

@@ -82,7 +82,7 @@ public record Slice(@Nullable Long from, @Nullable Long to, int step) {
 
     private static IllegalArgumentException refused(String text) {
         return new IllegalArgumentException(
-                "\"" + text + "\" is no slice; write it as \"from:to\" or \"from:to:step\"");
+                "\"" + text + "\" is not a slice; write it as \"from:to\" or \"from:to:step\"");
     }
 
     private static @Nullable Long place(String text) {

@@ -53,7 +53,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     default Chunked topk(int k, int axis) {
         long length = node().chunks().length(along(axis));
         if (k == 0 || Math.abs((long) k) > length) {
-            throw new IllegalArgumentException("topk of " + k + " along axis " + axis + " of size " + length);
+            throw new IllegalArgumentException("cannot compute topk of " + k + " along axis " + axis + " of size " + length);
         }
         return Chunked.of(OrderStatistics.top(node(), Math.abs(k), along(axis), k > 0));
     }
@@ -120,7 +120,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     default Chunked histogram(int bins, double low, double high) {
         if (bins < 1 || !(low < high)) {
             throw new IllegalArgumentException("a histogram of " + bins + " bins from " + low + " to " + high
-                    + "; give 1 at least, and low < high");
+                    + "; use at least 1 bin and low < high");
         }
         double[] edges = new double[bins + 1];
         Arrays.setAll(edges, i -> i == bins ? high : low + i * ((high - low) / bins));
@@ -133,7 +133,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      */
     default Chunked bincount(int length) {
         if (!node().dtype().isWhole()) {
-            throw new IllegalArgumentException("bincount is of whole numbers, not of " + node().dtype());
+            throw new IllegalArgumentException("bincount requires integers, but the array has type " + node().dtype());
         }
         return Chunked.of(OrderStatistics.bins(node(), length));
     }

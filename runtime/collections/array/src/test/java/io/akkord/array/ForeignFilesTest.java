@@ -93,7 +93,7 @@ class ForeignFilesTest {
                 "<i8                  | <M8[ns] | <M8[ns]",
                 "\"fill_value\": 0    | \"fill_value\": 0.5 | fill value 0.5",
                 "\"chunks\": [2]      | \"chunks\": [0] | (0,)",
-                "\"fill_value\": 0}   | \"fill_value\": | no JSON object"
+                "\"fill_value\": 0}   | \"fill_value\": | not a JSON object"
             })
     void whatIsNotReadOfVersion2IsNamed(String usual, String other, String named) throws IOException {
         Path file = Files.writeString(directory.resolve(".zarray"), SECOND.replace(usual, other));
@@ -159,7 +159,7 @@ class ForeignFilesTest {
     @Test
     void aFileThatIsNoArchiveIsRefusedByName() throws IOException {
         Path file = Files.writeString(directory.resolve("other.npz"), "something else");
-        assertThatThrownBy(() -> NumpyFiles.openArchive(file, "x")).hasMessageContaining("other.npz is no .npz file");
+        assertThatThrownBy(() -> NumpyFiles.openArchive(file, "x")).hasMessageContaining("other.npz is not an .npz file");
     }
 
     @Test
@@ -170,6 +170,6 @@ class ForeignFilesTest {
         Path chunk = Files.write(directory.resolve("0"), new byte[] {2, 1, 1, 8, 16, 0, 0, 0, 16, 0, 0, 0, 9, 9, 9, 9});
         assertThatThrownBy(() -> ZarrArrays.open(directory).compute(session))
                 .hasStackTraceContaining(chunk.toString())
-                .hasStackTraceContaining("Blosc is damaged");
+                .hasStackTraceContaining("Blosc buffer is damaged");
     }
 }

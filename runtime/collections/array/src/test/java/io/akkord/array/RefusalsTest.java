@@ -39,7 +39,7 @@ class RefusalsTest {
         refused(() -> matrix.slice("3, :"), "index 3 is out of bounds for axis 0 with size 3");
         refused(() -> matrix.slice(":, :, :"), "too many indices", "2-dimensional");
         refused(() -> matrix.slice("::0"), "step cannot be zero");
-        refused(() -> matrix.slice("a:"), "no slice");
+        refused(() -> matrix.slice("a:"), "not a slice");
         refused(() -> matrix.take(new long[] {4}, 1), "index 4", "size 4");
         refused(() -> matrix.take(new boolean[2], 0), "size of axis is 3", "boolean axis is 2");
     }

@@ -87,9 +87,9 @@ class StoredArraysTest {
         Files.write(file, java.util.Arrays.copyOf(Files.readAllBytes(file), 300));
         assertThatThrownBy(() -> NumpyFiles.open(file))
                 .hasMessageContaining("cut.npy")
-                .hasMessageContaining("cut short");
+                .hasMessageContaining("truncated");
         Files.writeString(file, "something else");
-        assertThatThrownBy(() -> NumpyFiles.open(file)).hasMessageContaining("no .npy file");
+        assertThatThrownBy(() -> NumpyFiles.open(file)).hasMessageContaining("not an .npy file");
     }
 
     @ParameterizedTest

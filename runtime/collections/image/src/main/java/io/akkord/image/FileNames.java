@@ -75,7 +75,7 @@ final class FileNames {
         String letters = System.getProperty("sun.jnu.encoding", "UTF-8");
         return letters.equals("UTF-8")
                 ? ""
-                : ". This Java was started with the character set " + letters
-                        + "; set LANG=C.UTF-8, and no LC_ALL, before you start it";
+                : ". This JVM was started with the character set " + letters
+                        + "; set LANG=C.UTF-8 and unset LC_ALL before you start it";
     }
 }

@@ -94,7 +94,7 @@ public final class ImageBag {
      */
     public ImageBag mostPixels(long mostPixels) {
         if (mostPixels < 1) {
-            throw new IllegalArgumentException("the limit of pixels is " + mostPixels + "; use 1 or more");
+            throw new IllegalArgumentException("the pixel limit is " + mostPixels + "; use 1 or more");
         }
         return with(new Work(work.steps(), mostPixels, work.onDamage()));
     }
@@ -131,7 +131,7 @@ public final class ImageBag {
     /** Returns a task that saves every image to a path or URL, like {@link #save(Path, String, int)}. */
     public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
         if (!ENDINGS.contains(ending)) {
-            throw new IllegalArgumentException("the ending is \"" + ending + "\"; use one of " + sorted());
+            throw new IllegalArgumentException("the file extension is \"" + ending + "\"; use one of " + sorted());
         }
         if (quality < 1 || quality > 100) {
             throw new IllegalArgumentException("the quality is " + quality + "; use 1 to 100");

@@ -51,7 +51,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
         throw new ImageException(
-                "there is no file or folder " + text + " here; name one, or a glob such as photos/**/*.jpg");
+                "there is no file or directory " + text + " on this machine; specify an existing path, or a glob such as photos/**/*.jpg");
     }
 
     /** Not by {@link Storage#list}, which hides names such as a camera's {@code _DSC0001.JPG}. */
@@ -99,7 +99,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
         }
         Predicate<Path> matches = matcher(pattern);
         if (!Files.isDirectory(LocalAccess.checked(begin))) {
-            throw new ImageException("there is no folder " + begin + ", in which " + glob + " begins");
+            throw new ImageException("there is no directory " + begin + ", in which " + glob + " begins");
         }
         try (Stream<Path> files = Files.walk(begin)) {
             return sorted(glob, names(files.filter(matches)), file -> !isOfMacOs(file));

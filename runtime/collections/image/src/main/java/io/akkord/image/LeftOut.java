@@ -19,7 +19,7 @@ final class LeftOut {
         if (!files.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "left out of {0}, since their names are not those of images that can be read: {1}",
+                    "skipped files in {0} whose names do not indicate a supported image format: {1}",
                     text,
                     kinds(files));
         }
@@ -40,6 +40,6 @@ final class LeftOut {
             return "._* (attributes that macOS keeps)";
         }
         int dot = name.lastIndexOf('.');
-        return dot < 0 ? "without an ending" : name.substring(dot).toLowerCase(Locale.ROOT);
+        return dot < 0 ? "without an extension" : name.substring(dot).toLowerCase(Locale.ROOT);
     }
 }

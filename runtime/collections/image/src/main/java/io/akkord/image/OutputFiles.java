@@ -48,7 +48,7 @@ final class OutputFiles {
                 .findFirst()
                 .ifPresent(target -> {
                     throw new IllegalArgumentException("the image " + target
-                            + " would be written over while it is read; save into another folder");
+                            + " would be overwritten while it is read; save to another directory");
                 });
     }
 

@@ -101,7 +101,7 @@ public record TiffParts(String file, int width, int height, int channels) {
                 storage.delete(parts.part(0));
             } else if (!parts.isJoined(written)) {
                 throw new ImageException("the parts of the image " + parts.file
-                        + " are gone, and what is there under its name is not made of them; save it again");
+                        + " are gone, and the existing file does not match them; save it again");
             }
             storage.delete(parts.folder());
         } catch (IOException e) {

@@ -34,8 +34,8 @@ class FileNamesTest {
     void withoutALocaleNamesWithOtherLettersWorkOrTheRemedyIsSaid() throws Exception {
         Path file = Path.of(URI.create(folder.toUri() + "M%C3%BCller.jpeg"));
         Files.write(file, TestImages.encode(TestImages.of(8, 8, 1, 1), "jpeg"));
-        assertThat(lists(folder.toString())).containsAnyOf("1 image", "set LANG=C.UTF-8, and no LC_ALL");
-        assertThat(lists(folder + "/*.jpeg")).containsAnyOf("1 image", "set LANG=C.UTF-8, and no LC_ALL");
+        assertThat(lists(folder.toString())).containsAnyOf("1 image", "set LANG=C.UTF-8 and unset LC_ALL");
+        assertThat(lists(folder + "/*.jpeg")).containsAnyOf("1 image", "set LANG=C.UTF-8 and unset LC_ALL");
     }
 
     private static String lists(String text) throws IOException, InterruptedException {

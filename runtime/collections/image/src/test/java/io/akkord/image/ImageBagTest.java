@@ -127,12 +127,12 @@ class ImageBagTest {
     @Test
     void stepsThatMakeNoSenseAreRefusedWhenTheyAreMade() {
         assertThatThrownBy(() -> new ImageStep.Resize(0, 5, Filter.AREA)).hasMessage("the width is 0; use 1 or more");
-        assertThatThrownBy(() -> new ImageStep.Canny(5, 4)).hasMessageContaining("up to the upper one, 4.0");
+        assertThatThrownBy(() -> new ImageStep.Canny(5, 4)).hasMessageContaining("to the upper threshold, 4.0");
         assertThatThrownBy(() -> new ImageStep.Blur(Double.NaN)).hasMessageContaining("NaN");
         assertThatThrownBy(() -> Images.files(folder.toString()))
                 .isInstanceOf(ImageException.class)
                 .hasMessageContaining("there is no image in");
-        assertThatThrownBy(() -> Images.files(folder + "/nowhere")).hasMessageContaining("there is no file or folder");
+        assertThatThrownBy(() -> Images.files(folder + "/nowhere")).hasMessageContaining("there is no file or directory");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ImageBagTest {
         assertThatThrownBy(() -> images.save(folder, "jpg"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a.jpg")
-                .hasMessageContaining("another folder");
+                .hasMessageContaining("another directory");
         assertThat(session.compute(images.save(folder, "png"))).hasSize(2);
     }
 
@@ -152,7 +152,7 @@ class ImageBagTest {
         write("photos/a.png", TestImages.of(8, 6, 3, 1));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("photos"));
         ImageBag images = Images.files(folder + "/photos");
-        assertThatThrownBy(() -> images.save(link, "png")).hasMessageContaining("another folder");
+        assertThatThrownBy(() -> images.save(link, "png")).hasMessageContaining("another directory");
     }
 
     @Test
@@ -168,7 +168,7 @@ class ImageBagTest {
                 .extracting(file -> Path.of(file).getFileName().toString())
                 .containsExactly("._a.JPG", "b.HEIC", "c.heic", "notes");
         assertThat(LeftOut.kinds(bag.leftOut()))
-                .isEqualTo("1 ._* (attributes that macOS keeps), 2 .heic, 1 without an ending");
+                .isEqualTo("1 ._* (attributes that macOS keeps), 2 .heic, 1 without an extension");
         assertThat(session.compute(bag.rasters())).hasSize(4);
         assertThat(Images.files(folder + "/*.JPG").names()).hasSize(1);
     }

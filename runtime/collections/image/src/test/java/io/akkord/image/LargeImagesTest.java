@@ -107,7 +107,7 @@ class LargeImagesTest {
                 .hasMessageContaining("use slice");
         assertThatThrownBy(() ->
                         LargeImages.apply(image, new ImageStep.Convert(ColourSpace.HSV), new ImageStep.Threshold(3)))
-                .hasMessageContaining("no red, green and blue");
+                .hasMessageContaining("no longer RGB");
         assertThatThrownBy(() -> LargeImages.apply(Create.zeros(4, 4), new ImageStep.Blur(1)))
                 .hasMessageContaining("ints from 0 to 255");
     }

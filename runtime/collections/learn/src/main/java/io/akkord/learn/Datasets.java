@@ -75,7 +75,7 @@ public final class Datasets {
      */
     public Datasets withPartitionBytes(long bytes) {
         if (bytes < 1) {
-            throw new LearnException("a partition is to have " + bytes + " bytes; give at least 1");
+            throw new LearnException("the partition size must be positive, but is " + bytes + " bytes");
         }
         return new Datasets(session, name, bytes);
     }

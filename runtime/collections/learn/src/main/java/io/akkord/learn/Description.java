@@ -66,7 +66,7 @@ record Description(
             }
             if (!tree.path("format").asText().equals(FORMAT)) {
                 throw new LearnException(
-                        url + " has a " + FILE + " of another program; give a folder that Akkord has saved");
+                        url + " has a " + FILE + " of another program; specify a directory that Akkord has saved");
             }
             int version = tree.path("version").asInt();
             if (version > VERSION) {

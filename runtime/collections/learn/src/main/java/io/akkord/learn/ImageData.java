@@ -96,7 +96,7 @@ public final class ImageData {
                 file.url().substring(folder.length()).replaceFirst("^/", "").split("/");
         if (steps.length < 2) {
             throw new LearnException(
-                    file.url() + " has no class; put each image into a folder that is called as its class");
+                    file.url() + " has no class; put each image into a subdirectory named after its class");
         }
         return steps[0];
     }

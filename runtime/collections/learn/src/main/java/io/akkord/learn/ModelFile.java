@@ -27,8 +27,8 @@ final class ModelFile {
         String head = new String(storage.read(file, 0, HEAD_BYTES), StandardCharsets.ISO_8859_1);
         if (PICKLE_BYTES.matcher(head).lookingAt() || isNamedAsPickle(file.name())) {
             throw new LearnException(
-                    file.name() + " is a file of PyTorch or a pickle, which can run any code when it is loaded;"
-                            + " export the model as ONNX, and give that");
+                    file.name() + " is a PyTorch file or a pickle, which can run any code when it is loaded;"
+                            + " export the model as ONNX instead");
         }
         if (head.matches("(?s)tree\\r?\\nversion=.*")) {
             return LightGbmFile.read(new String(ModelFolder.bytesOf(storage, file), StandardCharsets.UTF_8));
@@ -37,7 +37,7 @@ final class ModelFile {
             return OnnxModel.of(ModelFolder.bytesOf(storage, file));
         }
         throw new LearnException(
-                file.name() + " is no model; give the folder that one was saved to, an .onnx file, or LightGBM's text");
+                file.name() + " is not a model; specify a saved model's directory, an .onnx file, or a LightGBM text file");
     }
 
     private static boolean isNamedAsPickle(String name) {

@@ -31,17 +31,17 @@ final class ModelFolder {
     SavedModel read() throws IOException {
         Description description = description()
                 .orElseThrow(() -> new LearnException("there is no model in " + url + ": it has no " + Description.FILE
-                        + "; give the folder that a model was saved to"));
+                        + "; specify the directory that a model was saved to"));
         Map<String, byte[]> files = new TreeMap<>();
         for (Map.Entry<String, String> listed : description.files().entrySet()) {
             String name = listed.getKey();
             if (!name.matches("\\w[\\w.-]*")) {
-                throw Description.damaged(url, "\"" + name + "\" is no name of a file in it");
+                throw Description.damaged(url, "\"" + name + "\" is not a valid file name");
             }
             byte[] content =
                     bytesOf(storage, find(name).orElseThrow(() -> Description.damaged(url, name + " is missing")));
             if (!Digests.of(content).equals(listed.getValue())) {
-                throw Description.damaged(url, name + " is not as it was saved");
+                throw Description.damaged(url, name + " has changed since it was saved");
             }
             files.put(name, content);
         }
@@ -82,12 +82,12 @@ final class ModelFolder {
         Set<String> own = new HashSet<>(Set.of(Description.FILE, "_SUCCESS", ".DS_Store"));
         description().ifPresent(old -> own.addAll(old.files().keySet()));
         if (!allowed) {
-            throw new LearnException(url + " holds another model; save to another folder, or replace it");
+            throw new LearnException(url + " holds another model; save to another directory, or replace it");
         }
         for (String name : storage.names(url)) {
             if (!own.contains(OutputFolder.untagged(name)) && !name.startsWith("._SUCCESS.")) {
                 throw new LearnException(url + " holds " + name
-                        + ", which is no part of its model and would be lost; move it away, or save to another folder");
+                        + ", which is not part of its model and would be lost; move it away, or save to another directory");
             }
         }
     }

@@ -132,7 +132,7 @@ public final class Models {
             new ModelFolder(place).write(SavedModel.of(model), replace);
             return place;
         } catch (FileAlreadyExistsException e) {
-            throw new LearnException(place + " is taken by other files; save to a new or an empty folder", e);
+            throw new LearnException(place + " contains other files; save to a new or empty directory", e);
         } catch (IOException e) {
             throw new LearnException("cannot save a model: " + e.getMessage(), e);
         }

@@ -188,7 +188,7 @@ public final class TableData {
                 .findFirst()
                 .ifPresent(name -> {
                     throw new LearnException("\"" + name
-                            + "\" is the label or the weight, and so cannot be a feature; leave it out of these");
+                            + "\" is the label or the weight, and so cannot be a feature; remove it from features()");
                 });
         return Stream.concat(features.stream(), others.stream()).toList();
     }

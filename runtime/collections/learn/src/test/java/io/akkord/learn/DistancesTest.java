@@ -144,7 +144,7 @@ class DistancesTest {
         Task<Model> hasty = KMeans.ofClusters(9).withIterations(1).fit(unlabelled(Made.rows(300, 2, 1), 1));
 
         assertThatThrownBy(() -> session.compute(KMeans.ofClusters(3).fit(alike)))
-                .hasMessageContaining("only 2 rows are different, which make no 3 clusters");
+                .hasMessageContaining("only 2 rows are distinct, which cannot form 3 clusters");
         assertThat(((Clusters) session.compute(KMeans.ofClusters(2).fit(alike))).inertia())
                 .isZero();
         assertThat(((Clusters) session.compute(hasty)).hasConverged()).isFalse();

@@ -75,7 +75,7 @@ class InferenceTest {
                 .hasMessageContaining("\"b\" is a DATE");
         assertThatThrownBy(() ->
                         sums.predict(tables.sql("select 1 as a, '12%' as b")).rows())
-                .hasMessageContaining("texts, such as '12%'");
+                .hasMessageContaining("strings, such as '12%'");
         assertThatThrownBy(() -> sums.predict(tables.sql("select 1 as a, 2 as b, 3 as prediction")))
                 .hasMessageContaining("two columns");
         assertThatThrownBy(() -> sums.predict(Create.ones(4, 3))).hasMessageContaining("shape [3]");
@@ -128,6 +128,6 @@ class InferenceTest {
         assertThat(grey.predictImages(folder.toString()).rows())
                 .hasToString("[{file=%s/a.png, prediction=0.0}, {file=%s/b/white.png, prediction=1.0}]"
                         .formatted(folder, folder));
-        assertThatThrownBy(() -> sums.predictImages(folder.toString())).hasMessageContaining("are no images");
+        assertThatThrownBy(() -> sums.predictImages(folder.toString())).hasMessageContaining("are not images");
     }
 }

@@ -128,8 +128,8 @@ class ModelsTest {
         Path notes = Files.writeString(saved("notes.txt"), "mine");
         assertThatThrownBy(() -> Models.replace(other(), place())).hasMessageContaining("holds notes.txt");
         assertThatThrownBy(() -> Models.replace(other(), notes.toString()))
-                .hasMessageContaining("taken by other files");
-        assertThatThrownBy(() -> Models.replace(other(), work.toString())).hasMessageContaining("taken by other files");
+                .hasMessageContaining("contains other files");
+        assertThatThrownBy(() -> Models.replace(other(), work.toString())).hasMessageContaining("contains other files");
         assertThat(notes).hasContent("mine");
         assertThat(Models.load(place()).layout()).isEqualTo(PREPARED.layout());
 
@@ -151,7 +151,7 @@ class ModelsTest {
         byte[] bytes = Files.readAllBytes(means);
         bytes[bytes.length - 1] ^= 1;
         Files.write(means, bytes);
-        assertRefused(place(), "step-2-means.npy is not as it was saved");
+        assertRefused(place(), "step-2-means.npy has changed since it was saved");
         Files.delete(means);
         assertRefused(place(), "step-2-means.npy is missing");
         assertRefused(work.toString(), "there is no model in");
@@ -168,9 +168,9 @@ class ModelsTest {
                 whole.replace("\"kind\" : \"scale\"", "\"kind\" : \"java.lang.Thread\""),
                 "has the kind \"java.lang.Thread\"",
                 whole.replace("\"step-1-values.npy\"", "\"../values.npy\""),
-                "no name of a file in it",
+                "not a valid file name",
                 whole.replace("\"Ulm\"", "\"Aalen\""),
-                "is damaged: \"Aalen\" stands after",
+                "is damaged: \"Aalen\" comes after",
                 whole.replace("\"Ulm\"", "null"),
                 "is damaged: the setting \"categories\"",
                 whole.replace("\"column\"", "\"text\""),
@@ -237,7 +237,7 @@ class ModelsTest {
                 Files.createFile(work.resolve("svm.pkl.gz")))) {
             assertRefused(file.toString(), "can run any code");
         }
-        assertRefused(Files.writeString(work.resolve("rows.csv"), "a,b").toString(), "rows.csv is no model");
+        assertRefused(Files.writeString(work.resolve("rows.csv"), "a,b").toString(), "rows.csv is not a model");
     }
 
     @Test

@@ -164,7 +164,7 @@ class SparseLearnersTest {
                         2))
                 .containsExactly(new double[] {0.25, 0.75}, within(1e-9));
         assertThatThrownBy(() -> KMeans.ofClusters(5000).fit(data))
-                .hasMessageContaining("5000 centres of 20000 features");
+                .hasMessageContaining("5000 centers of 20000 features");
         assertThatThrownBy(() -> Prepare.pca(5000).fit(data)).hasMessageContaining("5000 components of 20000 features");
     }
 

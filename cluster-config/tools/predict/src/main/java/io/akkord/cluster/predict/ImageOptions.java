@@ -19,31 +19,31 @@ final class ImageOptions {
             names = "--preprocessing",
             paramLabel = "imagenet|plain",
             description =
-                    "For an ONNX model of images: crop and normalise as for ImageNet, or stretch and leave samples from 0 to 1."
-                            + " Default: imagenet if it takes colours and gives logits.")
+                    "Select the preprocessing for an ONNX image model: imagenet crops and normalizes images, and plain stretches them and uses pixel values from 0 to 1."
+                            + " The default is imagenet if the model accepts color images and outputs logits.")
     private @Nullable String preset;
 
     @Option(
             names = "--mean",
             split = ",",
             paramLabel = "NUMBER",
-            description = "Subtract this from samples of 0 to 1: one number, or one for each channel. Needs --std.")
+            description = "Subtract this mean from the pixel values, which range from 0 to 1. Specify one number, or one per channel. This option requires --std.")
     private List<Double> means = new ArrayList<>();
 
-    @Option(names = "--std", split = ",", paramLabel = "NUMBER", description = "Then divide by this.")
+    @Option(names = "--std", split = ",", paramLabel = "NUMBER", description = "Divide the pixel values by this standard deviation after subtracting --mean.")
     private List<Double> deviations = new ArrayList<>();
 
     @Option(
             names = "--resize",
             paramLabel = "PIXELS",
-            description = "Resize the shorter side to this, and crop the centre. With 0, stretch the whole image.")
+            description = "Resize the shorter side of each image to this length before cropping the center. A value of 0 stretches the entire image instead.")
     private @Nullable Integer resize;
 
     @Option(
             names = "--crop",
             paramLabel = "PIXELS",
             description =
-                    "The side of the square that the network gets. Default: that of the file, or 224 if it is open.")
+                    "Set the side length of the square image that the network receives. The default is the model's input size, or 224 if that size is dynamic.")
     private @Nullable Integer crop;
 
     boolean isGiven() {
@@ -68,7 +68,7 @@ final class ImageOptions {
                 isGiven()
                         ? describe(chosen)
                         : "assumed: " + describe(chosen)
-                                + "; if the network was trained otherwise, give --preprocessing, --resize, --crop, --mean or --std");
+                                + "; if the network was trained differently, use --preprocessing, --resize, --crop, --mean or --std");
         return ready;
     }
 
@@ -95,7 +95,7 @@ final class ImageOptions {
                 ? "stretched"
                 : "resized to a shorter side of " + images.shorterSide() + " and cropped";
         return "images are " + geometry + " to " + images.width() + " x " + images.height()
-                + ", and samples from 0 to 1 are normalised with mean " + images.means() + " and std "
+                + ", and pixel values from 0 to 1 are normalized with mean " + images.means() + " and std "
                 + images.deviations();
     }
 }

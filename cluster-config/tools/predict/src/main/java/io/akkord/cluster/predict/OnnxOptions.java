@@ -25,27 +25,27 @@ final class OnnxOptions {
     @Mixin
     private final ImageOptions images = new ImageOptions();
 
-    @Option(names = "--softmax", description = "The ONNX model gives logits: turn them into probabilities.")
+    @Option(names = "--softmax", description = "Convert the logits that an ONNX model outputs to probabilities.")
     private boolean softmax;
 
     @Option(
             names = "--classes",
             split = ",",
             paramLabel = "NAME",
-            description = "Names for the classes of an ONNX or LightGBM model, in their order.")
+            description = "Name the classes of an ONNX or LightGBM model, in class index order.")
     private List<String> classes = new ArrayList<>();
 
     @Option(
             names = "--classes-file",
             paramLabel = "FILE",
-            description = "A local file with these names, one on each line.")
+            description = "Read the class names from a local file that has one name per line.")
     private @Nullable Path classesFile;
 
     @Option(
             names = "--features",
             split = ",",
             paramLabel = "COLUMN",
-            description = "The columns that an ONNX model takes, in its order: first numbers, then texts.")
+            description = "List the input columns of an ONNX model in the model's order, with numeric columns before string columns.")
     private List<String> features = new ArrayList<>();
 
     /**
@@ -68,7 +68,7 @@ final class OnnxOptions {
                 && !softmax
                 && OnnxSignature.of(new OnnxFile(onnx.bytes()), Optional.empty())
                         .givesLogits()) {
-            remarks.accept("assumed: the network gives logits, so a softmax is applied");
+            remarks.accept("assumed: the network outputs logits, so a softmax is applied");
             model = model.withSoftmax();
         }
         if (guessesImages || images.isGiven()) {

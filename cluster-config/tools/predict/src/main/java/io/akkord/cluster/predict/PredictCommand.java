@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
         name = "predict",
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
-            "Predict with a saved model: akkord predict MODEL rows.csv",
-            "The rows come back in their order, with the column prediction. Features are found by their names."
+            "Apply a saved model to a table, an array or images.",
+            "The result contains the input rows in their original order, with an added prediction column. Features are matched to columns by name. For example, run: akkord predict MODEL rows.csv"
         })
 final class PredictCommand implements Callable<Integer> {
 
@@ -47,24 +47,24 @@ final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "The folder of a model, an .onnx file, or LightGBM's text; by path or URL.")
+            description = "Specify the path or URL of a saved model's directory, an .onnx file, or a LightGBM text file.")
     private String place = "";
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
             description =
-                    "CSV, JSON or Parquet, also a folder, a pattern or read_csv('FILE', OPTION = VALUE); .npy; an image, or a folder of them.")
+                    "Specify the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an .npy file, an image, or a directory of images. To set reader options, pass read_csv('FILE', OPTION = VALUE).")
     private String file = "";
 
-    @Option(names = "--probabilities", description = "Add a column for each class.")
+    @Option(names = "--probabilities", description = "Add a column with the probability of each class.")
     private boolean probabilities;
 
     @Option(
             names = "--keep",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Of the file's columns give only these. Default: all.")
+            description = "Include only these input columns in the result. By default, all columns are included.")
     private List<String> kept = new ArrayList<>();
 
     PredictCommand(CommandContext context) {

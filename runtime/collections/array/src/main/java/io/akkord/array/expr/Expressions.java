@@ -31,7 +31,7 @@ public final class Expressions {
     public static void requireOrder(Node node, String what) {
         if (node.dtype() == DType.COMPLEX) {
             throw new IllegalArgumentException(what
-                    + " needs an order, which complex numbers have not; take real(), imaginary() or abs() of them");
+                    + " needs an order, but complex numbers are unordered; take real(), imaginary() or abs() of them");
         }
     }
 

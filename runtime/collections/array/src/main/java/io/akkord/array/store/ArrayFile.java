@@ -50,7 +50,7 @@ public record ArrayFile(String url) {
     /** The names of what is in this folder. */
     public List<String> names() throws IOException {
         if (allowedPath().filter(path -> !Files.isDirectory(path)).isPresent()) {
-            throw new NoSuchFileException(url, null, "no such folder");
+            throw new NoSuchFileException(url, null, "no such directory");
         }
         return storage().names(located());
     }

@@ -34,7 +34,7 @@ final class Blosc {
 
     private Blosc(byte[] bytes) throws IOException {
         if (bytes.length < HEADER || bytes[0] != FORMAT) {
-            throw new IOException("this is no buffer of Blosc 1");
+            throw new IOException("the data is not a Blosc 1 buffer");
         }
         stored = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         flags = Byte.toUnsignedInt(bytes[2]);
@@ -47,7 +47,7 @@ final class Blosc {
         try {
             return new Blosc(bytes).decode();
         } catch (IndexOutOfBoundsException | ArithmeticException | NegativeArraySizeException e) {
-            throw new IOException("the buffer of Blosc is damaged", e);
+            throw new IOException("the Blosc buffer is damaged", e);
         }
     }
 
@@ -103,7 +103,7 @@ final class Blosc {
                     default -> throw new IOException("Blosc's compression number " + (flags >> 5) + " is unknown");
                 };
         if (unpacked != length) {
-            throw new IOException("the buffer of Blosc is damaged: " + unpacked + " bytes instead of " + length);
+            throw new IOException("the Blosc buffer is damaged: " + unpacked + " bytes instead of " + length);
         }
     }
 
@@ -117,7 +117,7 @@ final class Blosc {
             inflater.setInput(Arrays.copyOfRange(stored.array(), from, from + packed));
             return inflater.inflate(to, at, length);
         } catch (DataFormatException e) {
-            throw new IOException("the buffer of Blosc is damaged", e);
+            throw new IOException("the Blosc buffer is damaged", e);
         } finally {
             inflater.end();
         }

@@ -95,8 +95,8 @@ enum ByteCodec {
                 return codec;
             }
         }
-        throw new IllegalArgumentException("its chunks went through \"" + name + "\"; of compressions and filters, "
-                + Arrays.toString(values()) + " are read. Save it with one of these");
+        throw new IllegalArgumentException("its chunks use the codec \"" + name + "\"; only "
+                + Arrays.toString(values()) + " are supported. Save it with one of these");
     }
 
     @Override

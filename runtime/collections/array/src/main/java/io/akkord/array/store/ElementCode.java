@@ -26,7 +26,7 @@ record ElementCode(char kind, int width, boolean littleEndian) {
             case "b1", "i1", "u1", "i2", "u2", "i4", "u4", "i8", "u8", "f2", "f4", "f8", "c8", "c16" -> new ElementCode(
                     known.charAt(0), Integer.parseInt(known.substring(1)), text.charAt(0) != '>');
             default -> throw new IllegalArgumentException("elements of type \"" + text
-                    + "\" have no equivalent here; use bool, whole numbers, floats of up to 64 bits, complex64"
+                    + "\" are not supported; use bool, integers, floats of up to 64 bits, complex64"
                     + " or complex128");
         };
     }
@@ -98,7 +98,7 @@ record ElementCode(char kind, int width, boolean littleEndian) {
         for (int i = at; i < at + n && kind == 'u'; i++) {
             if (values[i] < 0) {
                 throw new IllegalArgumentException("it has the element " + Long.toUnsignedString(values[i])
-                        + ", and whole numbers here end at " + Long.MAX_VALUE + "; save it as float64 or int64");
+                        + ", but the largest supported integer is " + Long.MAX_VALUE + "; save it as float64 or int64");
             }
         }
     }

@@ -76,7 +76,7 @@ record FillValue(Block one) {
     }
 
     private static IllegalArgumentException unknown(@Nullable Object json) {
-        return new IllegalArgumentException("its fill value " + json + " does not fit its elements here");
+        return new IllegalArgumentException("its fill value " + json + " does not match its element type");
     }
 
     /** A block of this shape. */

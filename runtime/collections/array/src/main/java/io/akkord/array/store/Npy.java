@@ -30,7 +30,7 @@ public final class Npy {
                 header.length() + Shapes.size(header.shape()) * header.code().width();
         if (bytes.length() < wanted) {
             throw new IllegalArgumentException(file + " has " + bytes.length() + " bytes, but an array of shape "
-                    + Shapes.text(header.shape()) + " needs " + wanted + "; it is cut short");
+                    + Shapes.text(header.shape()) + " needs " + wanted + "; it is truncated");
         }
         return header;
     }
@@ -82,7 +82,7 @@ public final class Npy {
         NpyHeader header = NpyHeader.read(file, name);
         int length = bytes.length - header.length();
         if (length < Shapes.size(header.shape()) * header.code().width()) {
-            throw new IOException(name + " is cut short: it has " + length + " bytes of elements");
+            throw new IOException(name + " is truncated: it has " + length + " bytes of elements");
         }
         return read(name, file, header, all(header));
     }

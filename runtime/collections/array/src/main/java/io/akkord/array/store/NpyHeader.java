@@ -31,7 +31,7 @@ record NpyHeader(ElementCode code, boolean columns, long[] shape, int length) {
     static NpyHeader read(StoredBytes file, String name) throws IOException {
         byte[] magic = file.range(0, MAGIC.length);
         if (!Arrays.equals(magic, MAGIC)) {
-            throw new IllegalArgumentException(name + " is no .npy file: it does not begin with \\x93NUMPY");
+            throw new IllegalArgumentException(name + " is not an .npy file: it does not begin with \\x93NUMPY");
         }
         int major = Byte.toUnsignedInt(file.range(MAGIC.length, 1)[0]);
         int start = MAGIC.length + 2 + (major > 1 ? 4 : 2);

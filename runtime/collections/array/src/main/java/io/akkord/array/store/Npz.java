@@ -56,7 +56,7 @@ public final class Npz {
         try {
             return path.allowedPath().isPresent() ? new ZipFile(path.url()) : openCopy(path);
         } catch (ZipException e) {
-            throw new IllegalArgumentException(path + " is no .npz file, or is cut short: " + e.getMessage(), e);
+            throw new IllegalArgumentException(path + " is not an .npz file, or is truncated: " + e.getMessage(), e);
         }
     }
 

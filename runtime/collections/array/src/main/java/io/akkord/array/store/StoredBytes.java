@@ -24,7 +24,7 @@ interface StoredBytes extends Closeable {
 
     private static void requireWithin(long size, long from, int length) throws EOFException {
         if (from < 0 || length < 0 || from + length > size) {
-            throw new EOFException("it has " + size + " bytes, but needs " + (from + length) + "; it is cut short");
+            throw new EOFException("it has " + size + " bytes, but needs " + (from + length) + "; it is truncated");
         }
     }
 
@@ -77,7 +77,7 @@ interface StoredBytes extends Closeable {
                 ByteBuffer bytes = ByteBuffer.allocate(length);
                 while (bytes.hasRemaining()) {
                     if (file.read(bytes, from + bytes.position()) < 0) {
-                        throw new EOFException("it was cut short while it was read");
+                        throw new EOFException("it was truncated while it was read");
                     }
                 }
                 return bytes.array();

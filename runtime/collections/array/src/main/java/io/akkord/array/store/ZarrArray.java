@@ -25,7 +25,7 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
                 * Math.max(code.width(), code.type().bytes());
         if (read > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("its chunks of shape " + Shapes.text(grid.chunk()) + " have " + read
-                    + " bytes here, and below 2 GiB are read; save it in smaller ones");
+                    + " bytes, but must be smaller than 2 GiB; save the array with smaller chunks");
         }
     }
 
@@ -41,7 +41,7 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
         ZarrArray array = third != null ? third : second;
         if (array == null) {
             throw new IllegalArgumentException(
-                    directory + " is no Zarr array: it has neither .zarray nor zarr.json, or is still being saved");
+                    directory + " is not a Zarr array: it has neither .zarray nor zarr.json, or is still being saved");
         }
         return array;
     }

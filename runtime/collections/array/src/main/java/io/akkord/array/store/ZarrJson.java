@@ -46,7 +46,7 @@ final class ZarrJson {
         } catch (JsonProcessingException e) {
             String where =
                     e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
-            throw new IllegalArgumentException("it is no JSON object: " + e.getOriginalMessage() + where, e);
+            throw new IllegalArgumentException("it is not a JSON object: " + e.getOriginalMessage() + where, e);
         }
     }
 
@@ -101,6 +101,6 @@ final class ZarrJson {
     }
 
     private static long notWhole(String key, @Nullable Object value) {
-        throw new IllegalArgumentException("its \"" + key + "\" has " + value + " where a whole number belongs");
+        throw new IllegalArgumentException("its \"" + key + "\" has " + value + " where an integer is expected");
     }
 }

@@ -37,15 +37,15 @@ final class ZarrVersion3 {
     static ZarrArray parse(Map<String, @Nullable Object> json) {
         if (!"array".equals(json.get("node_type"))) {
             throw new IllegalArgumentException(
-                    "it describes a " + json.get("node_type") + " and no array; open one of the arrays in it");
+                    "it describes a " + json.get("node_type") + " instead of an array; open one of the arrays in it");
         }
         if (json.get("storage_transformers") instanceof List<?> list && !list.isEmpty()) {
-            throw new IllegalArgumentException("it has storage transformers, which are not read: " + list);
+            throw new IllegalArgumentException("it has storage transformers, which are not supported: " + list);
         }
         Map<?, ?> grid = configuration(json.get("chunk_grid"));
         if (!"regular".equals(name(json.get("chunk_grid")))) {
             throw new IllegalArgumentException(
-                    "its chunk grid is \"" + name(json.get("chunk_grid")) + "\"; regular ones are read");
+                    "its chunk grid is \"" + name(json.get("chunk_grid")) + "\"; only regular grids are supported");
         }
         String type = TYPES.get(name(json.get("data_type")));
         ElementCode code = ElementCode.parse(type == null ? String.valueOf(json.get("data_type")) : type);
@@ -69,7 +69,7 @@ final class ZarrVersion3 {
     /** The first codecs turn the axes, one makes bytes, and the rest change these. */
     private static ChunkCoding coding(List<?> codecs, ElementCode code, FillValue fill) {
         if (codecs.isEmpty()) {
-            throw new IllegalArgumentException("none of its codecs makes bytes of elements");
+            throw new IllegalArgumentException("none of its codecs converts elements to bytes");
         }
         List<?> rest = codecs.subList(1, codecs.size());
         Map<?, ?> own = configuration(codecs.get(0));
@@ -78,7 +78,7 @@ final class ZarrVersion3 {
             case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(!"big".equals(own.get("endian")))));
             case "sharding_indexed" -> packed(rest, shards(own, code, fill));
             default -> throw new IllegalArgumentException("its codec \"" + name(codecs.get(0))
-                    + "\" is not read; of those that come first, transpose, bytes and sharding_indexed are");
+                    + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
         };
     }
 
@@ -98,7 +98,7 @@ final class ZarrVersion3 {
                 || "big".equals(configuration(index.get(0)).get("endian"))
                 || checks.stream().anyMatch(codec -> codec != ByteCodec.CRC32C)) {
             throw new IllegalArgumentException("the index of its shards is stored by " + index
-                    + "; little-endian bytes are read, with or without crc32c");
+                    + "; only little-endian bytes are supported, with or without crc32c");
         }
         return new Shards(
                 new ChunkGrid(ZarrJson.ints(own, "chunk_shape")),

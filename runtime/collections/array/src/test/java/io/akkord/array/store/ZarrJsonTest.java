@@ -35,6 +35,6 @@ class ZarrJsonTest {
     void anythingButOneObjectIsRefused(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ZarrJson.object(text))
-                .withMessageStartingWith("it is no JSON object");
+                .withMessageStartingWith("it is not a JSON object");
     }
 }

@@ -41,7 +41,7 @@ final class BigTiff {
         long end = in.length();
         byte[] directory = directory(tags(), end);
         if (end + directory.length > MOST_BYTES) {
-            throw new IOException("it is a BigTIFF of " + end + " bytes; they are read up to 4 GiB");
+            throw new IOException("it is a BigTIFF of " + end + " bytes; the limit is 4 GiB");
         }
         ByteBuffer head = ByteBuffer.allocate(8).order(order);
         head.put((byte) (order == ByteOrder.LITTLE_ENDIAN ? 'I' : 'M')).put(head.get(0));
@@ -54,7 +54,7 @@ final class BigTiff {
         in.seek(in.readLong());
         long count = in.readLong();
         if (count < 0 || count > MOST_TAGS) {
-            throw new IOException("it says that it has " + count + " tags");
+            throw new IOException("its header declares " + count + " tags");
         }
         long first = in.getStreamPosition();
         List<Tag> tags = new ArrayList<>();

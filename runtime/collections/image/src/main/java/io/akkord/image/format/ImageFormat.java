@@ -43,11 +43,11 @@ public enum ImageFormat {
     /** What a file is that nobody here reads. */
     static String nameOfUnknown(ImageInputStream in) throws IOException {
         if (hasAt(in, 4, "ftyp") && isHeif(in)) {
-            return "it is HEIC or AVIF, whatever its name says; convert it to JPEG";
+            return "it is HEIC or AVIF, despite its name; convert it to JPEG";
         } else if (hasAt(in, 0, ATTRIBUTES)) {
             return "it holds no image, but attributes that macOS keeps beside a file; delete it or leave it out";
         }
-        return "it is in no image format that is known; JPEG, PNG, TIFF, WebP, BMP and GIF are";
+        return "its format is unknown; the supported formats are JPEG, PNG, TIFF, WebP, BMP and GIF";
     }
 
     /** Films begin in the same way. */

@@ -33,11 +33,11 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
         }
         if (header.width < 1 || header.height < 1) {
             throw new ImageException(
-                    "the image " + name + " is damaged: it says that it has " + header.width + "x" + header.height);
+                    "the image " + name + " is damaged: its header declares " + header.width + "x" + header.height);
         }
         if ((long) header.width * header.height > mostPixels) {
             throw new ImageException("the image " + name + " has " + header.width + "x" + header.height
-                    + " pixels, more than the limit of " + mostPixels + "; raise the limit if that is meant");
+                    + " pixels, more than the limit of " + mostPixels + "; raise the limit if this size is expected");
         }
         return header;
     }
@@ -58,7 +58,7 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
     private static ImageHeader jpeg(ImageInputStream in) throws IOException {
         in.seek(2);
         if (JpegSegments.find(in, JpegSegments::beginsFrame) < 0) {
-            throw new IOException("it does not say how large it is");
+            throw new IOException("its header has no dimensions");
         }
         in.readUnsignedByte();
         int height = in.readUnsignedShort();
@@ -90,7 +90,7 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
             int height = in.readUnsignedShort() | in.readUnsignedByte() << 16;
             return new ImageHeader(ImageFormat.WEBP, width + 1, height + 1, false, true);
         }
-        throw new IOException("it is no WebP that is known");
+        throw new IOException("it is an unknown WebP variant");
     }
 
     /** OpenCV darkens what is transparent, and takes other than 8 bits and small palettes for what they are not. */
@@ -98,7 +98,7 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
         int bits = tags.get(TiffTags.BITS, 1);
         if (bits > Short.SIZE || tags.get(TiffTags.SAMPLE_FORMAT, 1) == FLOATING_POINT) {
             throw new UnknownFormatException("its samples of " + bits
-                    + " bits are measurements, of which nobody knows what is white; read them as an array");
+                    + " bits are measurements without a defined white level; read them as an array");
         }
         int photometric = tags.get(TiffTags.PHOTOMETRIC, 0);
         boolean grey = photometric <= 1;

@@ -55,7 +55,7 @@ public final class JdkReader {
 
     private static ImageInputStream tiff(ImageInputStream in) throws IOException {
         if (TiffTags.read(in, 0).get(TiffTags.PHOTOMETRIC, 0) >= TiffTags.CIE_LAB) {
-            throw new UnknownFormatException("its colours are neither RGB nor inks; convert it first");
+            throw new UnknownFormatException("its colors are neither RGB nor CMYK; convert it first");
         }
         return BigTiff.asTiff(in);
     }

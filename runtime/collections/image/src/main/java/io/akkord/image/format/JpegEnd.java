@@ -28,6 +28,6 @@ public final class JpegEnd {
             // It ends even before.
         }
         throw new ImageException(
-                "the image " + name + " is damaged: it was cut off after " + encoded.length + " bytes");
+                "the image " + name + " is damaged: it was truncated after " + encoded.length + " bytes");
     }
 }

@@ -65,7 +65,7 @@ public final class TiffTags {
         in.seek(directory);
         long count = big ? in.readLong() : in.readUnsignedShort();
         if (count < 0 || count > MOST_TAGS) {
-            throw new IOException("it says that it has " + count + " tags");
+            throw new IOException("its header declares " + count + " tags");
         }
         long first = in.getStreamPosition();
         for (int i = 0; i < count; i++) {

@@ -13,7 +13,7 @@ final class GeometricSteps {
     /** Refuses a part that is not wholly in the image. */
     static void requireWithin(Crop crop, int width, int height) {
         if ((long) crop.x() + crop.width() > width || (long) crop.y() + crop.height() > height) {
-            throw new ImageException("the part " + crop.width() + "x" + crop.height() + " at " + crop.x() + ","
+            throw new ImageException("the crop " + crop.width() + "x" + crop.height() + " at " + crop.x() + ","
                     + crop.y() + " is not within the image, which is " + width + "x" + height);
         }
     }

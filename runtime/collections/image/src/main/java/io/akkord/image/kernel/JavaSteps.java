@@ -48,7 +48,7 @@ final class JavaSteps {
             return GeometricSteps.flip(raster, flip.upsideDown());
         }
         throw new ImageException("the step " + step + " needs OpenCV, which does not load here. Use another step, or a"
-                + " platform for which the project brings OpenCV: Linux and macOS on x86-64 and ARM");
+                + " platform for which Akkord bundles OpenCV: Linux and macOS on x86-64 and ARM");
     }
 
     static Raster grey(Raster raster) {

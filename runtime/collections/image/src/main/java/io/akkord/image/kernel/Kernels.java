@@ -18,7 +18,7 @@ final class Kernels {
             System.getLogger(Kernels.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
-                            "OpenCV does not load here, so that images take about four times as long: {0}",
+                            "OpenCV does not load here, so image processing takes about four times as long: {0}",
                             e.toString());
             return JAVA;
         }

@@ -159,7 +159,7 @@ final class OpenCvPicture implements Picture {
 
     private void convert(ColourSpace to, Mat next) {
         if (image.channels() == 1) {
-            throw new ImageException("a grey image has no colours to convert to " + to);
+            throw new ImageException("a grayscale image has no colors to convert to " + to);
         }
         requireColours();
         switch (to) {

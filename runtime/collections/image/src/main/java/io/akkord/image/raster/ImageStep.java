@@ -44,7 +44,7 @@ public sealed interface ImageStep {
     record Brightness(double factor) implements ImageStep {
         /** Creates a step, requiring a finite, non-negative factor. */
         public Brightness {
-            require(factor >= 0 && factor <= Double.MAX_VALUE, "brightness factor", factor, "a finite one from 0 up");
+            require(factor >= 0 && factor <= Double.MAX_VALUE, "brightness factor", factor, "a finite number of 0 or more");
         }
     }
 
@@ -56,7 +56,7 @@ public sealed interface ImageStep {
     record Contrast(double factor) implements ImageStep {
         /** Creates a step, requiring a finite, non-negative factor. */
         public Contrast {
-            require(factor >= 0 && factor <= Double.MAX_VALUE, "contrast factor", factor, "a finite one from 0 up");
+            require(factor >= 0 && factor <= Double.MAX_VALUE, "contrast factor", factor, "a finite number of 0 or more");
         }
     }
 
@@ -97,7 +97,7 @@ public sealed interface ImageStep {
         /** Creates a step, requiring non-negative coordinates and a positive size. */
         public Crop {
             requireSize(width, height);
-            require(x >= 0 && y >= 0, "left or upper side of the part", Math.min(x, y), "places from 0 up");
+            require(x >= 0 && y >= 0, "left or top edge of the crop", Math.min(x, y), "0 or more");
         }
     }
 
@@ -117,7 +117,7 @@ public sealed interface ImageStep {
     record Rotate(double degrees) implements ImageStep {
         /** Creates a step, requiring a finite angle. */
         public Rotate {
-            require(Math.abs(degrees) <= Double.MAX_VALUE, "angle", degrees, "a finite one");
+            require(Math.abs(degrees) <= Double.MAX_VALUE, "angle", degrees, "a finite number");
         }
     }
 
@@ -136,7 +136,7 @@ public sealed interface ImageStep {
     record Blur(double sigma) implements ImageStep {
         /** Creates a step, requiring a sigma greater than 0 and at most 500. */
         public Blur {
-            require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "one above 0, up to " + MOST_SIGMA);
+            require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "a number above 0, up to " + MOST_SIGMA);
         }
     }
 
@@ -161,8 +161,8 @@ public sealed interface ImageStep {
     record Sharpen(double amount, double sigma) implements ImageStep {
         /** Creates a step, requiring a finite, non-negative amount and a sigma greater than 0 and at most 500. */
         public Sharpen {
-            require(amount >= 0 && amount <= Double.MAX_VALUE, "amount", amount, "a finite one from 0 up");
-            require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "one above 0, up to " + MOST_SIGMA);
+            require(amount >= 0 && amount <= Double.MAX_VALUE, "amount", amount, "a finite number of 0 or more");
+            require(sigma > 0 && sigma <= MOST_SIGMA, "sigma", sigma, "a number above 0, up to " + MOST_SIGMA);
         }
     }
 
@@ -210,8 +210,8 @@ public sealed interface ImageStep {
     record Canny(double low, double high) implements ImageStep {
         /** Creates a step, requiring finite thresholds with {@code 0 <= low <= high}. */
         public Canny {
-            require(low >= 0 && low <= high, "lower threshold", low, "one from 0 up to the upper one, " + high);
-            require(high <= Double.MAX_VALUE, "upper threshold", high, "a finite one");
+            require(low >= 0 && low <= high, "lower threshold", low, "a number from 0 to the upper threshold, " + high);
+            require(high <= Double.MAX_VALUE, "upper threshold", high, "a finite number");
         }
     }
 

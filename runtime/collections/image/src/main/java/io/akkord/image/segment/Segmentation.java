@@ -30,8 +30,8 @@ public sealed interface Segmentation {
         /** Creates the settings, requiring a non-negative gradient and a positive area. */
         public Watershed {
             if (!(flat >= 0) || leastArea < 1) {
-                throw new IllegalArgumentException("the gradient of flat parts is " + flat + " and their least area "
-                        + leastArea + "; use one from 0 up, and 1 or more");
+                throw new IllegalArgumentException("the gradient of flat parts is " + flat + " and their minimum area is "
+                        + leastArea + "; use a gradient of 0 or more and an area of 1 or more");
             }
         }
 
@@ -53,7 +53,7 @@ public sealed interface Segmentation {
         public Superpixels {
             if (side < 2 || !(compactness > 0)) {
                 throw new IllegalArgumentException("the side of a superpixel is " + side + " and its compactness "
-                        + compactness + "; use 2 or more, and one above 0");
+                        + compactness + "; use a side of 2 or more and a positive compactness");
             }
         }
 

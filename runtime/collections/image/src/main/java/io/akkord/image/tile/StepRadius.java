@@ -37,9 +37,7 @@ public final class StepRadius {
     public static void requireLocal(ImageStep step) {
         if (step instanceof ImageStep.Canny || step instanceof ImageStep.Otsu) {
             throw new IllegalArgumentException(
-                    "the step " + step + " looks at the whole image, which is in chunks here: edges go on as far as"
-                            + " they touch, and Otsu's level is of all pixels. Use a threshold of your"
-                            + " own");
+                    "the step " + step + " needs the whole image, but this image is chunked: edges can cross chunks, and Otsu's level depends on all pixels. Use a fixed or adaptive threshold");
         }
         boolean moves = step instanceof ImageStep.Resize
                 || step instanceof ImageStep.Crop

@@ -40,7 +40,7 @@ public record TileFile(String file, int width, int height, int channels) impleme
         try (ImageInputStream in = StoredInput.open(file)) {
             return use.with(in);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new ImageException("the image " + file + " cannot be read by its parts: " + e.getMessage(), e);
+            throw new ImageException("the image " + file + " cannot be read by region: " + e.getMessage(), e);
         }
     }
 
@@ -57,7 +57,7 @@ public record TileFile(String file, int width, int height, int channels) impleme
     private Raster read(ImageInputStream in, Rectangle part) throws IOException {
         ImageHeader header = JavaDecoder.header(in);
         if (header.width() != width || header.height() != height) {
-            throw new ImageException("the image " + file + " has another size than when the graph was built: "
+            throw new ImageException("the image " + file + " has changed size since the graph was built: "
                     + header.width() + " x " + header.height() + " instead of " + width + " x " + height);
         }
         return JavaDecoder.decode(in, channels == 1, part);

@@ -65,7 +65,7 @@ class DamagedImagesTest {
         Map<String, String> causes = Map.of(
                 "\0\0\0\u0018ftypheic", "convert it to JPEG",
                 "\0\5\u0016\7\0\2\0\0", "attributes that macOS keeps",
-                "no image", "in no image format that is known");
+                "no image", "its format is unknown");
         causes.forEach((begin, cause) -> {
             byte[] file = Arrays.copyOf(begin.getBytes(StandardCharsets.ISO_8859_1), 200);
             for (Kernel kernel : BOTH) {

@@ -113,7 +113,7 @@ class SegmentationTest {
 
     @Test
     void settingsWithoutSenseAreRefused() {
-        assertThatThrownBy(() -> new Segmentation.Superpixels(1, 10)).hasMessageContaining("use 2 or more");
+        assertThatThrownBy(() -> new Segmentation.Superpixels(1, 10)).hasMessageContaining("use a side of 2 or more");
         assertThatThrownBy(() -> new Segmentation.Watershed(Double.NaN, 1)).hasMessageContaining("NaN");
     }
 }

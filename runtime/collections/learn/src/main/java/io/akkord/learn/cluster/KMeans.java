@@ -30,10 +30,10 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
     /** Creates a learner, requiring positive counts and a finite, non-negative tolerance. */
     public KMeans {
         if (clusters < 1) {
-            throw new LearnException("there are to be " + clusters + " clusters; give 1 or more");
+            throw new LearnException("the number of clusters must be positive, but is " + clusters);
         }
         if (iterations < 1) {
-            throw new LearnException("there are to be " + iterations + " iterations; give 1 or more");
+            throw new LearnException("the number of iterations must be positive, but is " + iterations);
         }
         if (!(tolerance >= 0 && Double.isFinite(tolerance))) {
             throw new LearnException("the tolerance is " + tolerance + "; give 0 or more, such as 0.0001");
@@ -68,13 +68,13 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
         data.neededBy("k-means").numbers().everyValue();
         if (clusters > data.count()) {
             throw new LearnException(
-                    data.count() + " rows make no " + clusters + " clusters; ask for at most " + data.count());
+                    data.count() + " rows cannot form " + clusters + " clusters; ask for at most " + data.count());
         }
         int width = data.layout().width();
         if ((long) clusters * width > MOST_CENTRE_NUMBERS) {
             throw new LearnException(
-                    clusters + " centres of " + width + " features have more than the " + MOST_CENTRE_NUMBERS
-                            + " numbers that k-means takes; ask for fewer clusters, or fit it after Prepare.pca(...)");
+                    clusters + " centers of " + width + " features have more than the " + MOST_CENTRE_NUMBERS
+                            + " numbers that k-means supports; ask for fewer clusters, or fit it after Prepare.pca(...)");
         }
         Task<Lloyd> first = Task.combine(
                 Lloyd::from,

@@ -23,8 +23,8 @@ public final class Blocks {
     public static Layout layoutOf(Chunked array) {
         if (array.rank() < 2 || array.dtype() == DType.COMPLEX || array.size() == 0) {
             throw new LearnException(
-                    "the array is one of " + array.dtype() + " in the shape " + Shapes.text(array.shape())
-                            + "; give real numbers in rows and columns, also where there is only one of either");
+                    "the array has type " + array.dtype() + " in the shape " + Shapes.text(array.shape())
+                            + "; give real numbers in rows and columns, even if there is only one row or column");
         }
         return Layout.ofShape(
                 LongStream.of(array.shape()).skip(1).mapToInt(Math::toIntExact).toArray());

@@ -82,7 +82,7 @@ public final class FeatureMatch {
                 return written.indexOf(feature);
             }
         }
-        return Names.require(feature, columns, "the model takes a feature that is missing: the " + owner);
+        return Names.require(feature, columns, "the model requires a feature that is missing: the " + owner);
     }
 
     private static boolean isUnnamed(Layout layout) {

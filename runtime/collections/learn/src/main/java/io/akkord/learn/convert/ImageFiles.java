@@ -70,14 +70,14 @@ public final class ImageFiles {
                 seen.stream().filter(file -> Images.isImage(file.name())).toList();
         if (images.isEmpty()) {
             throw new LearnException(
-                    "there is no image in or below " + folder + "; name a folder with files such as .jpg or .png");
+                    "there is no image in or below " + folder + "; specify a directory with files such as .jpg or .png");
         }
         seen.stream()
                 .filter(file -> !Images.isImage(file.name()))
                 .findFirst()
                 .ifPresent(file -> LOG.log(
                         System.Logger.Level.WARNING,
-                        "left out, since their names are not those of images that can be read: {0} files such as {1}",
+                        "skipped files whose names do not indicate a supported image format: {0} files such as {1}",
                         seen.size() - images.size(),
                         file.url()));
         return images;
@@ -113,7 +113,7 @@ public final class ImageFiles {
                 labels.add(image.label());
             } catch (ImageException e) {
                 if (!skipsDamaged) {
-                    throw new LearnException(e.getMessage() + "; mend or remove it, or say skippingDamaged", e);
+                    throw new LearnException(e.getMessage() + "; repair or remove it, or call skippingDamaged", e);
                 }
                 damage.add(String.valueOf(e.getMessage()));
             }

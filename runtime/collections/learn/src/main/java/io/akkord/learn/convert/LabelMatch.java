@@ -56,7 +56,7 @@ public final class LabelMatch {
                 .toList();
         if (same.size() > 1) {
             throw new LearnException("the label " + name + " may be any of the model's classes " + same
-                    + "; read the labels as texts, spelled as in the training");
+                    + "; read the labels as strings, spelled as in the training");
         }
         return same.isEmpty() ? name : same.get(0);
     }

@@ -40,7 +40,7 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
                 weights.map(name -> Names.require(name, names, "the table")).orElse(-1);
         if (weight >= 0 && (weight == label || !FeatureColumns.isNumber(all.get(weight)))) {
             throw new LearnException(
-                    "the weights are to be " + all.get(weight) + "; name a column of numbers that is not the label");
+                    "the weight column is " + all.get(weight) + "; name a column of numbers that is not the label");
         }
         if (label >= 0) {
             requireLabel(all.get(label), target);
@@ -60,7 +60,7 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
             throw new LearnException("the label " + Sql.name(column.name()) + " is a " + column.type() + "; "
                     + (FeatureColumns.isText(column)
                             ? "give it as classes, or cast it to a number"
-                            : "cast it to a text or a number"));
+                            : "cast it to a string or a number"));
         }
     }
 

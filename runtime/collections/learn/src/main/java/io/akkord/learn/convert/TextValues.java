@@ -45,7 +45,7 @@ final class TextValues {
                 ? seconds(text, timeType.get())
                 : number(text).map(number -> Double.valueOf(number.toString()));
         return value.orElseThrow(
-                () -> new LearnException("the column " + Sql.name(name) + " is one of texts, such as " + Sql.text(cell)
+                () -> new LearnException("the column " + Sql.name(name) + " contains strings, such as " + Sql.text(cell)
                         + ", but the model takes it as a " + timeType.orElse("number") + "; give it that type"));
     }
 

@@ -161,7 +161,7 @@ public record Dataset(
 
     private List<Task<Examples>> dealt(List<Task<Examples>> all, int piles, long seed) {
         if (piles < 1 || piles > count()) {
-            throw new LearnException(count() + " rows cannot be dealt into " + piles + " shards; give 1 to " + count());
+            throw new LearnException(count() + " rows cannot be divided into " + piles + " shards; give 1 to " + count());
         }
         if (piles == 1) {
             return List.of(joined(all));
@@ -214,7 +214,7 @@ public record Dataset(
     public List<Split> folds(int folds, long seed) {
         if (folds < 2 || folds > count()) {
             throw new LearnException(
-                    "there are to be " + folds + " folds of " + count() + " rows; give 2 to " + count());
+                    "cannot create " + folds + " folds of " + count() + " rows; give 2 to " + count());
         }
         if (splitKey().isPresent()) {
             return splitKey().get().folds(this, folds, seed);
@@ -255,7 +255,7 @@ public record Dataset(
 
     private static void requireShare(double share) {
         if (!(share > 0 && share < 1)) {
-            throw new LearnException("the share is " + share + "; give one between 0 and 1, such as 0.2");
+            throw new LearnException("the share is " + share + "; use a fraction between 0 and 1, such as 0.2");
         }
     }
 

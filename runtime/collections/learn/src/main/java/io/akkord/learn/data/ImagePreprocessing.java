@@ -24,7 +24,7 @@ public record ImagePreprocessing(int width, int height, int shorterSide, List<Do
         deviations = List.copyOf(deviations);
         if (Math.min(width, height) < 1 || Math.max(width, height) > LONGEST_SIDE) {
             throw new LearnException(
-                    "images are to have " + width + " x " + height + " pixels; give sides of 1 to " + LONGEST_SIDE);
+                    "images cannot have " + width + " x " + height + " pixels; give sides of 1 to " + LONGEST_SIDE);
         }
         if (shorterSide != 0 && shorterSide < Math.max(width, height)) {
             throw new LearnException(

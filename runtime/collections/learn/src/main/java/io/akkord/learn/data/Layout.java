@@ -105,12 +105,12 @@ public record Layout(
             }
         }
         if (!texts.equals(given.texts)) {
-            throw misfit("the texts " + given.texts, texts.toString());
+            throw misfit("the string features " + given.texts, texts.toString());
         }
     }
 
     private static LearnException misfit(String given, String fitted) {
-        return new LearnException("the rows have " + given + ", but those that it was fitted to had " + fitted
+        return new LearnException("the rows have " + given + ", but the training rows had " + fitted
                 + "; give the same features in the same order");
     }
 }

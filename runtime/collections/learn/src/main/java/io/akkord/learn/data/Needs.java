@@ -21,7 +21,7 @@ public final class Needs {
         List<String> texts = data.layout().texts();
         if (!texts.isEmpty()) {
             throw refusal(
-                    "numbers, but " + texts + " are texts; fit it after Prepare.oneHot(...) or Prepare.words(...)");
+                    "numbers, but " + texts + " are strings; fit it after Prepare.oneHot(...) or Prepare.words(...)");
         }
         if (data.layout().width() == 0) {
             throw refusal("features, but the rows have none");
@@ -32,7 +32,7 @@ public final class Needs {
     /** Requires that no numeric value is missing. */
     public Needs everyValue() {
         data.gap().ifPresent(gap -> {
-            throw refusal("every value, but " + gap + "; fit it after Prepare.impute()");
+            throw refusal("data without missing values, but " + gap + "; fit it after Prepare.impute()");
         });
         return this;
     }
@@ -40,7 +40,7 @@ public final class Needs {
     /** Requires class labels or numeric labels that are not all equal. */
     public Needs labels() {
         if (data.target().kind() == Target.Kind.NONE) {
-            throw refusal("labels, but the data has none; name its classes or its number");
+            throw refusal("labels, but the data has none; create the dataset with classes(...) or number(...)");
         }
         data.traits().flatMap(DatasetTraits::unlearnable).ifPresent(reason -> {
             throw new LearnException(reason);
@@ -66,7 +66,7 @@ public final class Needs {
     /** Requires that the rows have no sample weights. */
     public Needs noWeights() {
         if (data.isWeighted()) {
-            throw refusal("rows that count alike, but these have weights; leave them out");
+            throw refusal("unweighted rows, but these have weights; leave them out");
         }
         return this;
     }

@@ -18,7 +18,7 @@ public record Pixels(int channels, int height, int width) {
     /** Creates an image format, requiring 1 or 3 channels and positive dimensions. */
     public Pixels {
         if ((channels != 1 && channels != 3) || height < 1 || width < 1) {
-            throw new LearnException("images are to have " + channels + " channels of " + width + " x " + height
+            throw new LearnException("images cannot have " + channels + " channels of " + width + " x " + height
                     + " pixels; give 1 or 3 channels, and sides of 1 or more");
         }
     }
@@ -32,11 +32,11 @@ public record Pixels(int channels, int height, int width) {
         List<Integer> shape = layout.shape();
         if (shape.size() != 3 || !layout.texts().isEmpty()) {
             throw new LearnException(
-                    "rows of the shape " + shape + " are no images, which have channels, height and width");
+                    "rows of the shape " + shape + " are not images, which have channels, height and width");
         }
         if (!layout.names().isEmpty()) {
             throw new LearnException("the pixels are columns such as \"" + layout.name(0)
-                    + "\", in a range that is not known; give them so");
+                    + "\", in a range that is not known; provide a table with these columns");
         }
         if (shape.get(0) > 3 && (shape.get(2) == 1 || shape.get(2) == 3)) {
             throw new LearnException("rows of the shape " + shape
@@ -69,7 +69,7 @@ public record Pixels(int channels, int height, int width) {
         for (int at = 0; at < row.length; at++) {
             if (!(row[at] >= 0 && row[at] <= 1)) {
                 throw new LearnException("a pixel is " + row[at]
-                        + "; give samples from 0 to 1, and scale only after they are described");
+                        + "; use pixel values from 0 to 1, and scale only after extracting image features");
             }
             samples[at % (height * width) * channels + at / (height * width)] = (byte) Math.round(row[at] * WHITE);
         }

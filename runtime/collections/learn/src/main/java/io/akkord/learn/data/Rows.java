@@ -47,7 +47,7 @@ public record Rows(
         }
         for (List<String> column : texts) {
             if (column.size() != count) {
-                throw new LearnException("a column has " + column.size() + " texts for " + count + " rows");
+                throw new LearnException("a column has " + column.size() + " strings for " + count + " rows");
             }
         }
     }
@@ -80,7 +80,7 @@ public record Rows(
         if (count * width > Integer.MAX_VALUE / Double.BYTES) {
             throw new LearnException(
                     count + " rows of " + width
-                            + " numbers are more than the 2 GiB that one task takes; give smaller partitions, or fewer features");
+                            + " numbers are more than the 2 GiB that one task can hold; give smaller partitions, or fewer features");
         }
         return new double[(int) count * width];
     }
@@ -255,8 +255,8 @@ public record Rows(
      */
     public void requireFit(Layout layout) {
         if (texts.size() != layout.texts().size() || (count > 0 && width != layout.width())) {
-            throw new LearnException("the rows have " + width + " numbers and " + texts.size() + " texts; give "
-                    + layout.width() + " numbers and " + layout.texts().size() + " texts");
+            throw new LearnException("the rows have " + width + " numbers and " + texts.size() + " strings; give "
+                    + layout.width() + " numbers and " + layout.texts().size() + " strings");
         }
         first(Double::isInfinite).ifPresent(at -> {
             throw new LearnException(
@@ -274,7 +274,7 @@ public record Rows(
         for (int at = 0; at < numbers.length; at++) {
             if (Double.isNaN(numbers[at]) && isNeeded.test(column(at))) {
                 throw new LearnException("\"" + layout.name(column(at))
-                        + "\" is missing in a row, and this model cannot do without it; fit it after Prepare.impute()");
+                        + "\" is missing in a row, and this model does not support missing values; fit it after Prepare.impute()");
             }
         }
     }

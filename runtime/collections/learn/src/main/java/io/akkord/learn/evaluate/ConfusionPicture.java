@@ -16,7 +16,7 @@ final class ConfusionPicture {
     static String of(ConfusionMatrix matrix) {
         List<String> names = matrix.classes().stream().map(Svg::shortened).toList();
         if (names.isEmpty()) {
-            throw new LearnException("a number has no confusion matrix; evaluate a model of classes");
+            throw new LearnException("a regression model has no confusion matrix; evaluate a classifier");
         }
         int margin = TITLE + GAP + widest(names.stream());
         int cell = Math.max(

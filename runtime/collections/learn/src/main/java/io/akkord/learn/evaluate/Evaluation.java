@@ -214,7 +214,7 @@ public record Evaluation(
         metric.requireFit(target);
         if (curves.isEmpty()) {
             throw new LearnException(
-                    metric + " needs probabilities, and this kind of model gives none; take accuracy or F1");
+                    metric + " needs probabilities, and this kind of model provides none; use accuracy or F1");
         }
         return curves;
     }

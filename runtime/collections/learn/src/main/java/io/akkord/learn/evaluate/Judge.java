@@ -28,7 +28,7 @@ public record Judge(Layout layout, Target target) {
     public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
             throw new LearnException(
-                    "an evaluation needs labels, but the data has none; name its classes or its number");
+                    "an evaluation needs labels, but the data has none; create the dataset with classes(...) or number(...)");
         }
         ConfusionMatrix.requireRoom(test.target().classes());
         return new Judge(test.layout(), test.target());

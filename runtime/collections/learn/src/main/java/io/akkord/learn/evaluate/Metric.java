@@ -134,8 +134,8 @@ public enum Metric implements Scorer {
 
     static void requireKind(Scorer scorer, Target.Kind kind, Target target) {
         if (target.kind() != kind) {
-            throw new LearnException(scorer + " is not for \"" + target.name() + "\", which "
-                    + (target.hasClasses() ? "has classes" : "is a number") + "; take one of "
+            throw new LearnException(scorer + " does not apply to \"" + target.name() + "\", which "
+                    + (target.hasClasses() ? "has classes" : "is a number") + "; use one of "
                     + Stream.of(values()).filter(other -> other.fits(target)).toList());
         }
     }

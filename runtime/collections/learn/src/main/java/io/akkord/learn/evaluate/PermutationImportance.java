@@ -35,7 +35,7 @@ public record PermutationImportance(@Nullable Metric metric, int repeats, long s
     /** Creates the settings, requiring at least one repeat. */
     public PermutationImportance {
         if (repeats < 1) {
-            throw new LearnException("there are to be " + repeats + " repeats; give 1 or more");
+            throw new LearnException("the number of repeats must be positive, but is " + repeats);
         }
     }
 

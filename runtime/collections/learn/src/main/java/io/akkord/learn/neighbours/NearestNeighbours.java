@@ -20,7 +20,7 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
     /** Creates a learner, requiring at least one neighbor. */
     public NearestNeighbours {
         if (neighbours < 1) {
-            throw new LearnException("there are to be " + neighbours + " neighbours; give 1 or more");
+            throw new LearnException("the number of neighbors must be positive, but is " + neighbours);
         }
     }
 
@@ -44,11 +44,11 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
 
     @Override
     public Task<Model> fit(Dataset data) {
-        data.neededBy("a model of nearest neighbours").numbers().everyValue().labels();
+        data.neededBy("a nearest neighbors model").numbers().everyValue().labels();
         requireEnough(data.count());
         if (data.bytes() > MOST_BYTES) {
             throw new LearnException(
-                    "the rows take " + ((data.bytes() >> 20) + 1) + " MiB, and nearest neighbours keep at most "
+                    "the rows take " + ((data.bytes() >> 20) + 1) + " MiB, and nearest neighbors keep at most "
                             + (MOST_BYTES >> 20) + "; fit them to data.sample(...), or after Prepare.pca(...)");
         }
         return Task.combine(
@@ -61,7 +61,7 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
     void requireEnough(long rows) {
         if (neighbours > rows) {
             throw new LearnException(
-                    "among " + rows + " rows there are no " + neighbours + " neighbours; ask for at most " + rows);
+                    rows + " rows are too few for " + neighbours + " neighbors; ask for at most " + rows);
         }
     }
 

@@ -84,7 +84,7 @@ public record OnnxModel(
         OnnxFile parsed = new OnnxFile(file);
         parsed.metadata(OnnxEdits.MISSING_STEPS).ifPresent(steps -> {
             throw new LearnException("the ONNX file takes prepared features, and does not include these steps: " + steps
-                    + "; load the folder that it was saved in");
+                    + "; load the directory that it was saved in");
         });
         OnnxSignature signature = OnnxSignature.of(parsed, Optional.empty());
         return new OnnxModel(signature.layout(), signature.target(), file, false);
@@ -102,7 +102,7 @@ public record OnnxModel(
     public OnnxModel withFeatures(List<String> names) {
         int numbers = names.size() - layout.texts().size();
         if (!layout.texts().isEmpty() && numbers != layout.width()) {
-            throw new LearnException("the model takes the numbers " + layout.numbers() + " and the texts "
+            throw new LearnException("the model takes the numbers " + layout.numbers() + " and the strings "
                     + layout.texts() + "; give a name for each, in this order");
         }
         Layout named = new Layout(layout.shape(), names.subList(0, numbers), names.subList(numbers, names.size()));

@@ -27,7 +27,7 @@ public record OneHot(List<String> columns, int mostCategories) implements Prepar
             throw new LearnException("the columns for one-hot are " + columns + "; name one or more, each once");
         }
         if (mostCategories < 1) {
-            throw new LearnException("there may be " + mostCategories + " categories; give 1 or more");
+            throw new LearnException("the category limit must be positive, but is " + mostCategories);
         }
     }
 

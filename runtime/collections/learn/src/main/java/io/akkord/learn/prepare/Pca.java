@@ -41,7 +41,7 @@ public record Pca(int count) implements Preparation {
     /** Creates a step, requiring at least one component. */
     public Pca {
         if (count < 1) {
-            throw new LearnException("there are to be " + count + " principal components; give 1 or more");
+            throw new LearnException("the number of principal components must be positive, but is " + count);
         }
     }
 
@@ -52,7 +52,7 @@ public record Pca(int count) implements Preparation {
         int width = data.layout().width();
         long most = Math.min(width, data.count() - 1);
         if (count > most) {
-            throw new LearnException(data.count() + " rows of " + width + " numbers have no " + count
+            throw new LearnException(data.count() + " rows of " + width + " numbers cannot have " + count
                     + " principal components; ask for at most " + most);
         }
         if (!Decompositions.shouldIterate(data)) {

@@ -22,7 +22,7 @@ public record Words(String column, int vocabulary) implements Preparation {
     /** Creates a step, requiring a positive vocabulary size. */
     public Words {
         if (vocabulary < 1) {
-            throw new LearnException("the vocabulary is to have " + vocabulary + " words; give 1 or more");
+            throw new LearnException("the vocabulary size must be positive, but is " + vocabulary);
         }
     }
 

@@ -54,10 +54,10 @@ public record Search(
         requireRoom(candidates.size());
         candidates = List.copyOf(candidates);
         if (folds < 2) {
-            throw new LearnException("there are to be " + folds + " folds; give 2 or more");
+            throw new LearnException("the number of folds must be at least 2, but is " + folds);
         }
         if (factor < 1) {
-            throw new LearnException("the factor of halving is " + factor + "; give 2 or more, or 1 for none");
+            throw new LearnException("the halving factor is " + factor + "; give 2 or more, or 1 for none");
         }
     }
 
@@ -68,7 +68,7 @@ public record Search(
 
     static void requireRoom(long candidates) {
         if (candidates < 1 || candidates > MOST_CANDIDATES) {
-            throw new LearnException("there are to be " + candidates + " candidates; give 1 to " + MOST_CANDIDATES);
+            throw new LearnException("a search cannot have " + candidates + " candidates; give 1 to " + MOST_CANDIDATES);
         }
     }
 

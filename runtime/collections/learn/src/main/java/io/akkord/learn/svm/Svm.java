@@ -144,7 +144,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
             LOG.log(
                     System.Logger.Level.WARNING,
                     data.count() + " rows of " + (data.bytes() >> 20)
-                            + " MiB are too much for one task, so the vector machine is fitted as a cascade of "
+                            + " MiB are too much for one task, so the SVM is fitted as a cascade of "
                             + shards(data) + " shards, which approximates the optimum");
         }
         Task<Model> model = model(data, cascade(scaled, data), () -> margins(scaled, data));

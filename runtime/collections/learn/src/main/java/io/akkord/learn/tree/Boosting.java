@@ -70,7 +70,7 @@ public record Boosting(
     public Boosting {
         Require.atLeast("the number of rounds", rounds, 1);
         Require.share("the learning rate", rate);
-        Require.atLeast("the number of trees in a stretch", stretch, 1);
+        Require.atLeast("the number of trees per task (withStretch)", stretch, 1);
         DatasetShards.check(pileBytes);
     }
 
@@ -231,7 +231,7 @@ public record Boosting(
     public Task<Model> fit(Dataset data) {
         Needs needs = data.neededBy("boosting").labels();
         if (given().loss().isPresent()) {
-            data.neededBy("this loss of boosting").labels(Target.Kind.NUMBER);
+            data.neededBy("this boosting loss").labels(Target.Kind.NUMBER);
         }
         List<String> categories = Stream.concat(given().categories().stream(), data.layout().texts().stream())
                 .distinct()

@@ -103,7 +103,7 @@ class SparseStepsTest {
         assertThat(sparse(data).row(0)).containsExactly(new double[] {0, 1e6 + 1}, within(1e-6));
         assertThat(data.gap()).isEmpty();
         assertThat(prepared(Prepare.impute("income")).gap()).isPresent();
-        assertThatThrownBy(() -> prepared(Prepare.scale("zip"))).hasMessageContaining("\"zip\" is a text");
+        assertThatThrownBy(() -> prepared(Prepare.scale("zip"))).hasMessageContaining("\"zip\" is a string");
     }
 
     @Test

@@ -171,6 +171,6 @@ class SearchTest {
         assertThatThrownBy(() -> Search.random(range, 10_001, 1)).hasMessageContaining("give 1 to 10000");
         assertThatThrownBy(
                         () -> Search.random(range, 2, 1).withMetric(Metric.F1).run(data))
-                .hasMessageContaining("F1 is not for \"amount\"");
+                .hasMessageContaining("F1 does not apply to \"amount\"");
     }
 }

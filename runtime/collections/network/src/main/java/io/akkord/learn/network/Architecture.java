@@ -65,7 +65,7 @@ record Architecture(List<Placed> layers) {
             return slide(input, new Layer.Convolution(input.get(0), pooling.size(), pooling.size(), 0), gets);
         }
         if (layer instanceof Layer.Reshape reshape) {
-            require(size(reshape.shape()) == size(input), gets + "; give a shape of as many");
+            require(size(reshape.shape()) == size(input), gets + "; use a shape with the same number of elements");
             return reshape.shape();
         }
         return layer instanceof Layer.Flatten ? List.of(Math.toIntExact(size(input))) : input;
@@ -74,7 +74,7 @@ record Architecture(List<Placed> layers) {
     private static List<Integer> slide(List<Integer> image, Layer.Convolution window, String gets) {
         require(
                 image.size() == IMAGE_AXES,
-                gets + ", which are no image; put Layer.reshape(channels, height, width) before it");
+                gets + ", which are not an image; put Layer.reshape(channels, height, width) before it");
         int spareRows = image.get(1) + 2 * window.padding() - window.size();
         int spareColumns = image.get(2) + 2 * window.padding() - window.size();
         require(

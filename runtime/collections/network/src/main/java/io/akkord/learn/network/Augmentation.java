@@ -42,7 +42,7 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
 
     /** Creates an augmentation, rejecting settings that are out of range. */
     public Augmentation {
-        Require.positive("the sample of white", white);
+        Require.positive("the pixel value of white", white);
         Require.that(shift >= 0 && shift <= 1000, "the shift", shift, "0 to 1000 pixels");
         Require.that(crop > 0 && crop <= 1, "the share that a crop keeps", crop, "one above 0, up to 1");
         Require.that(degrees >= 0 && degrees <= 180, "the angle", degrees, "0 to 180 degrees");
@@ -159,8 +159,8 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
 
     private byte level(float sample) {
         if (sample < 0 || sample > (float) white) {
-            throw new LearnException("a sample of an image is " + sample + ", but the augmentation is for 0 to " + white
-                    + "; give its true white, and scale images by Layer.scale(factor), not before");
+            throw new LearnException("a pixel value is " + sample + ", but the augmentation is for 0 to " + white
+                    + "; pass the actual maximum to ofSamplesUpTo, and scale images by Layer.scale(factor), not before");
         }
         return (byte) Math.round(sample * WHITE / white);
     }

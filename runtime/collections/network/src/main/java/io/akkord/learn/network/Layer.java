@@ -136,7 +136,7 @@ public sealed interface Layer {
     record Pooling(int size, boolean averages) implements Layer {
         /** Creates a layer, requiring a positive size. */
         public Pooling {
-            Require.atLeast("the size of a pooling", size, 1);
+            Require.atLeast("the pooling size", size, 1);
         }
     }
 
@@ -162,7 +162,7 @@ public sealed interface Layer {
     record Dropout(double share) implements Layer {
         /** Creates a layer, requiring a fraction of at least 0 and less than 1. */
         public Dropout {
-            Require.belowOne("the share of a dropout", share);
+            Require.belowOne("the dropout rate", share);
         }
     }
 

@@ -46,13 +46,13 @@ public record Optimiser(Kind kind, double rate, double momentum, double weightDe
 
     /** Creates an optimizer, rejecting settings that are out of range. */
     public Optimiser {
-        Require.positive("the rate", rate);
+        Require.positive("the learning rate", rate);
         Require.belowOne("the momentum", momentum);
         Require.that(
                 weightDecay >= 0 && Double.isFinite(weightDecay),
                 "the weight decay",
                 weightDecay,
-                "a finite one from 0 up");
+                "a finite number of 0 or more");
     }
 
     /** Returns stochastic gradient descent with the given learning rate and a momentum of 0.9. */

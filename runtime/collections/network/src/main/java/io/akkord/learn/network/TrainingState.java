@@ -62,7 +62,7 @@ public record TrainingState(Weights weights, Moments moments, long rows, @Added 
     }
 
     LearnException diverged(String what) {
-        return new LearnException("the training diverges: " + what + "; give a lower rate than "
+        return new LearnException("the training diverges: " + what + "; use a learning rate below "
                 + plan().network().optimiser().rate()
                 + ", or features near 1, as by Prepare.scale() or Layer.scale(factor)");
     }

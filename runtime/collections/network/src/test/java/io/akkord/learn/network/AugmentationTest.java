@@ -64,6 +64,6 @@ class AugmentationTest {
         assertThatThrownBy(() -> changed(NONE, -1))
                 .hasMessageContaining("is -1.0, but the augmentation is for 0 to 255.0");
         assertThatThrownBy(() -> changed(Augmentation.ofSamplesUpTo(1), 100))
-                .hasMessageContaining("give its true white");
+                .hasMessageContaining("pass the actual maximum to ofSamplesUpTo");
     }
 }

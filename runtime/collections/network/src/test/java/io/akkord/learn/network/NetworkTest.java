@@ -153,7 +153,7 @@ class NetworkTest {
             assertThatThrownBy(() ->
                             fit(Network.of().withOptimiser(Optimiser.sgd(1e6)).withShards(shards), raw, 2))
                     .hasMessageContaining("the training diverges: the loss is Infinity in step")
-                    .hasMessageContaining("give a lower rate than 1000000.0");
+                    .hasMessageContaining("use a learning rate below 1000000.0");
         }
     }
 
@@ -164,11 +164,11 @@ class NetworkTest {
         assertThatThrownBy(() -> Network.of(Layer.relu(), Layer.dense(4)).fit(images))
                 .hasMessage("layer 2, Dense[units=4], gets numbers of shape [1, 1, 2]; put Layer.flatten() before it");
         assertThatThrownBy(() -> Network.of(Layer.convolution(4, 3)).fit(flat))
-                .hasMessageContaining("which are no image");
+                .hasMessageContaining("which are not an image");
         assertThatThrownBy(() -> Network.of(Layer.maxPooling(2)).fit(images))
                 .hasMessageContaining("smaller than its window");
         assertThatThrownBy(() -> Network.of(Layer.reshape(3)).fit(flat))
-                .hasMessageContaining("give a shape of as many");
+                .hasMessageContaining("use a shape with the same number of elements");
         assertThatThrownBy(() -> Network.dense(100_000, 100_000).fit(flat))
                 .hasMessageContaining("more than 100000000 weights");
         assertThatThrownBy(() -> SMALL.withLoss(Loss.squared()).fit(flat))
@@ -177,7 +177,7 @@ class NetworkTest {
                         SMALL.withAugmentation(Augmentation.ofSamplesUpTo(1)).fit(flat))
                 .hasMessageContaining("images to augment");
         assertThatThrownBy(() -> Layer.dropout(1))
-                .hasMessage("the share of a dropout is 1.0; give a number of 0 or more, below 1");
+                .hasMessage("the dropout rate is 1.0; give a number of 0 or more, below 1");
     }
 
     @Test

@@ -137,7 +137,7 @@ class PredictCommandTest {
                 .hasMessageContaining("no column \"size\"; did you mean \"sise\"");
         assertThatThrownBy(() -> predict(model, file("dirty.csv", "code,size\nnone,1\nnone,#DIV/0!\n")))
                 .hasMessageContaining("row 3, column 'size': '#DIV/0!'");
-        assertThatThrownBy(() -> predict(file("net.pt", ""), rows)).hasMessageContaining("net.pt is a file of PyTorch");
+        assertThatThrownBy(() -> predict(file("net.pt", ""), rows)).hasMessageContaining("net.pt is a PyTorch file");
     }
 
     @Test

@@ -122,9 +122,9 @@ class BucketArraysTest {
                         .compute(session)
                         .doubles())
                 .containsExactly(0, 1, 2, 3, 4);
-        assertThatThrownBy(() -> NumpyFiles.open(bucket + "/cut.npy")).hasMessageContainingAll("cut.npy", "cut short");
+        assertThatThrownBy(() -> NumpyFiles.open(bucket + "/cut.npy")).hasMessageContainingAll("cut.npy", "truncated");
         assertThatThrownBy(() -> NumpyFiles.open(bucket + "/no.npy")).hasMessageContainingAll("no.npy", "no such file");
-        assertThatThrownBy(() -> ZarrArrays.open(bucket + "/none")).hasMessageContaining("is no Zarr array");
+        assertThatThrownBy(() -> ZarrArrays.open(bucket + "/none")).hasMessageContaining("is not a Zarr array");
     }
 
     @Test

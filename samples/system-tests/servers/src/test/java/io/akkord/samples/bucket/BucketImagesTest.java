@@ -96,7 +96,7 @@ class BucketImagesTest {
 
         assertThat(STORAGE.names(bucket + "/out")).containsExactly("a.bmp", "b.bmp");
         assertThat(get("out/b.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
-        assertThatThrownBy(() -> images.save(bucket + "/in/", "png")).hasMessageContaining("written over");
+        assertThatThrownBy(() -> images.save(bucket + "/in/", "png")).hasMessageContaining("overwritten");
     }
 
     @Test

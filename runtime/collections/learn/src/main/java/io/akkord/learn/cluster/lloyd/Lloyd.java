@@ -64,7 +64,7 @@ public record Lloyd(Rows centres, int movesLeft, double tolerance, boolean isSet
         if (empty.isPresent() && pull.farthestSquare() == 0) {
             long different =
                     DoubleStream.of(pull.weights()).filter(weight -> weight > 0).count();
-            throw new LearnException("only " + different + " rows are different, which make no " + centres.count()
+            throw new LearnException("only " + different + " rows are distinct, which cannot form " + centres.count()
                     + " clusters; ask for at most " + different);
         }
         boolean hasConverged = isSettled && empty.isEmpty();

@@ -51,7 +51,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
                 (long) width * Logits.outputs(data.target().classes().size());
         if (coefficients > MOST_COEFFICIENTS) {
             throw new LearnException(learner + " would have " + coefficients + " coefficients for " + width
-                    + " features, and takes at most " + MOST_COEFFICIENTS + "; give fewer features or fewer classes");
+                    + " features, but supports at most " + MOST_COEFFICIENTS + "; give fewer features or fewer classes");
         }
         Task<LinearTraining> self = Task.literal(this);
         if (data.bytes() <= shardBytes) {
@@ -114,7 +114,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
     }
 
     LearnException notConverged(double slope, double allowed) {
-        return new LearnException(learner + " has not converged in " + passes + " passes: its slope is " + slope
+        return new LearnException(learner + " has not converged in " + passes + " passes: its gradient is " + slope
                 + ", above the tolerance of " + allowed + "; " + advice);
     }
 }

@@ -151,6 +151,6 @@ record EncodedMessage(byte[] bytes, int from, int to) {
     }
 
     static LearnException damaged() {
-        return new LearnException("the model is no ONNX, or is cut off; export or copy it again");
+        return new LearnException("the model is not an ONNX file, or is truncated; export or copy it again");
     }
 }

@@ -28,7 +28,7 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocess
                     + ", but the preprocessing gives " + input.shape() + "; give it the size of the model");
         }
         if (wanted.means().size() > input.pixels.channels()) {
-            throw new LearnException("the ONNX model takes grey images; give one mean and one deviation");
+            throw new LearnException("the ONNX model expects grayscale images; give one mean and one deviation");
         }
         return input;
     }
@@ -90,7 +90,7 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocess
     private static double checked(double sample) {
         if (!(sample >= 0 && sample <= 1)) {
             throw new LearnException(
-                    "a pixel is " + sample + "; give samples from 0 to 1, which the model normalises by itself");
+                    "a pixel is " + sample + "; use pixel values from 0 to 1, which the model normalizes itself");
         }
         return sample;
     }

@@ -64,7 +64,7 @@ final class MissingValues {
 
     private String reason(int feature) {
         if (file.isFromAkkord()) {
-            return "this model cannot do without it; fit it after Prepare.impute()";
+            return "this model does not support missing values; fit it after Prepare.impute()";
         }
         return (needed.get(feature)
                         ? "the ONNX model does not fill it in"

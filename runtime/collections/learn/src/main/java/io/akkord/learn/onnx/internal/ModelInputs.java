@@ -58,7 +58,7 @@ record ModelInputs(List<ModelInput> all, boolean takesOneRow, Optional<ImageInpu
     private static LearnException unsupported(NodeInfo node) {
         return new LearnException("the input \"" + node.getName() + "\" of the ONNX model is " + node.getInfo()
                 + "; export it for floats, doubles, integers of 32 or 64 bits, booleans or strings,"
-                + " with a first axis of rows that is open or 1, and fixed other axes");
+                + " with a first axis of rows that is dynamic or 1, and fixed other axes");
     }
 
     /** The numbers of a single input go by position. Otherwise features are named after their inputs. */

@@ -37,7 +37,7 @@ final class OnnxSession implements AutoCloseable {
         try {
             session = OnnxRuntime.open(OnnxEdits.runnable(file, Platform.isLinux() ? "C.UTF-8" : "en_US.UTF-8"));
         } catch (OrtException refused) {
-            throw failure("ONNX Runtime refuses the model", refused);
+            throw failure("ONNX Runtime rejected the model", refused);
         }
     }
 

@@ -54,8 +54,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
                     .toList());
             if (all.get(column).size() > most) {
                 throw new LearnException("\"" + features.get(column).name() + "\" has more than " + most
-                        + " different values; leave it out if it only names the row, take Prepare.words for prose, or"
-                        + " allow more by Prepare.oneHot(...).withMostCategories");
+                        + " different values; leave it out if it is an identifier, use Prepare.words for free text, or raise the limit with Prepare.oneHot(...).withMostCategories");
             }
         }
         return new Categories(features, most, all);
@@ -83,7 +82,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
                             .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
                 onRounded.accept(
                         name
-                                + " has numbers of 16 or more digits, of which neighbouring ones become one category; cast the column to VARCHAR");
+                                + " has numbers of 16 or more digits, so nearby values are rounded to one category; cast the column to VARCHAR");
             }
         }
     }

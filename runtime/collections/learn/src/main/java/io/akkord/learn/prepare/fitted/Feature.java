@@ -41,7 +41,7 @@ public record Feature(String name, boolean isText, int index) {
         Feature feature = of(layout, name);
         if (!feature.isText) {
             throw new LearnException(
-                    "\"" + name + "\" is a number, and has no words; name one of the texts " + layout.texts());
+                    "\"" + name + "\" is a number, and has no words; choose one of the string features " + layout.texts());
         }
         return feature;
     }
@@ -105,7 +105,7 @@ public record Feature(String name, boolean isText, int index) {
         for (String name : names.orElse(List.of())) {
             Feature feature = of(layout, name);
             if (feature.isText) {
-                throw new LearnException("\"" + name + "\" is a text, and this step takes only numbers; leave it out");
+                throw new LearnException("\"" + name + "\" is a string, and this step accepts only numbers; leave it out");
             }
             chosen[feature.index] = true;
         }

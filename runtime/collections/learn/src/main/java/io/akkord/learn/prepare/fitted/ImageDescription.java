@@ -32,7 +32,7 @@ public record ImageDescription(Pixels pixels, List<Feature> features, int width)
             return switch (kind + "/" + settings.size()) {
                 case "hog/3" -> new Feature.Hog(settings.get(0), settings.get(1), settings.get(2));
                 case "histogram/1" -> new Feature.Histogram(settings.get(0));
-                default -> throw new LearnException("there is no feature of images such as " + kind + settings);
+                default -> throw new LearnException("unknown image feature: " + kind + settings);
             };
         }
     }

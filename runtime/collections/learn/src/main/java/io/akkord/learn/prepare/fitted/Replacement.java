@@ -75,7 +75,7 @@ record Replacement(Layout input, List<Feature> replaced) {
         for (int i = 1; i < values.size(); i++) {
             if (values.get(i - 1).compareTo(values.get(i)) >= 0) {
                 throw new LearnException(
-                        "\"" + values.get(i) + "\" stands after \"" + values.get(i - 1) + "\"; give each once, sorted");
+                        "\"" + values.get(i) + "\" comes after \"" + values.get(i - 1) + "\"; give each once, sorted");
             }
         }
         return List.copyOf(values);

@@ -30,7 +30,7 @@ public record Planes(double cost, double epsilon) {
                     Interrupts.check();
                     if (format.contains("max number of Newton iterations")) {
                         throw new LearnException(
-                                "the linear vector machine has not converged; give a lower cost, or fit it after Prepare.scale()");
+                                "the linear SVM has not converged; give a lower cost, or fit it after Prepare.scale()");
                     }
                     return this;
                 }

@@ -153,7 +153,7 @@ final class Smo {
                 .sum();
         if (!Double.isFinite(terms) || Math.ulp(terms) > MOST_ROUNDING * spread) {
             throw new LearnException(
-                    "the kernel or the cost of the vector machine is so large that rounding decides its predictions;"
+                    "the kernel or the cost of the SVM is so large that rounding decides its predictions;"
                             + " fit it after Prepare.scale(), or give a lower cost");
         }
     }

@@ -71,8 +71,8 @@ public final class SmoTraining {
                         .mapToLong(piece -> piece.rows().values().length)
                         .sum();
         if (count > MOST_ROWS || bytes > MOST_BYTES) {
-            throw new LearnException("the vector machine has " + count + " support vectors of " + (bytes >> 20)
-                    + " MiB to fit at once, and takes at most " + MOST_ROWS + " of " + (MOST_BYTES >> 20)
+            throw new LearnException("the SVM has " + count + " support vectors of " + (bytes >> 20)
+                    + " MiB to fit at once, but supports at most " + MOST_ROWS + " of " + (MOST_BYTES >> 20)
                     + " MiB; fit it to a sample, or take LinearSvm or Boosting");
         }
         return Examples.joined(pieces);

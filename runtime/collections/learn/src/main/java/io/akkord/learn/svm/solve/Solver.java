@@ -99,7 +99,7 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
         long count = pieces.stream().mapToLong(Examples::count).sum();
         long most = Math.min(MOST_ROWS, MOST_NUMBERS / pieces.get(0).rows().width());
         if (count > most) {
-            throw new LearnException("the vector machine has " + count + " support vectors to fit at once, and takes "
+            throw new LearnException("the SVM has " + count + " support vectors to fit at once, but supports at most "
                     + most + " of this width; fit it to a sample, or take LinearSvm or Boosting");
         }
         Examples all = Examples.joined(pieces);
@@ -135,12 +135,12 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
 
     static LearnException overflow() {
         return new LearnException(
-                "the kernel of the vector machine overflows; give a lower gamma, or fit it after Prepare.scale()");
+                "the kernel of the SVM overflows; give a lower gamma, or fit it after Prepare.scale()");
     }
 
     static LearnException notConverged() {
         return new LearnException(
-                "the vector machine has not converged; give a lower cost, or fit it after Prepare.scale()");
+                "the SVM has not converged; give a lower cost, or fit it after Prepare.scale()");
     }
 
     svm_parameter parameter(boolean isRegression) {

@@ -26,16 +26,16 @@ public record ModelText(Layout layout, Target target, boolean isForest, Objectiv
     /** Reads the header of a text that has no folder. It does not name classes, so they are called 0, 1 and so on. */
     public static ModelText ofHeader(String text) {
         if (!text.contains(TREE)) {
-            throw damaged(new IllegalArgumentException("it is cut off, or has no trees"));
+            throw damaged(new IllegalArgumentException("it is truncated, or has no trees"));
         }
         Map<String, String> header = TreeText.lines(text.substring(0, text.indexOf(TREE)));
         if (header.containsKey(LACKS)) {
             throw new LearnException("the LightGBM text lacks these steps of its model: " + header.get(LACKS)
-                    + "; load the folder that it was saved to");
+                    + "; load the directory that it was saved to");
         }
         if (header.getOrDefault("objective", "").isEmpty()) {
             throw new LearnException(
-                    "the LightGBM text has no objective, so the meaning of its scores is not known; if it is of a forest, load the folder that it was saved to, and otherwise train it with one of LightGBM's own objectives");
+                    "the LightGBM text has no objective, so the meaning of its scores is not known; if it is of a forest, load the directory that it was saved to, and otherwise train it with one of LightGBM's own objectives");
         }
         Objective objective = new Objective(header.getOrDefault("objective", ""));
         List<String> names = List.of(header.getOrDefault("feature_names", "").split(" "));
@@ -123,7 +123,7 @@ public record ModelText(Layout layout, Target target, boolean isForest, Objectiv
         int first = text.indexOf(TREE);
         int end = text.indexOf(END);
         if (first < 0 || end < first) {
-            throw new IllegalArgumentException("it is cut off, or has no trees");
+            throw new IllegalArgumentException("it is truncated, or has no trees");
         }
         return Stream.of(text.substring(first + TREE.length(), end).split(TREE))
                 .map(block -> TreeText.read(block, width))

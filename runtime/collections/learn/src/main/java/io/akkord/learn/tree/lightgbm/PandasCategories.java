@@ -61,7 +61,7 @@ public final class PandasCategories {
     /** Rows hold NULL as the empty text, so they cannot serve a model that has learnt to tell the two apart. */
     private static void checkEmptyCategory(String column, Layout coded, List<Tree> trees) {
         int feature = coded.numbers().indexOf(column);
-        String cause = "\"" + column + "\" has the empty text as a category, which NULL matches too";
+        String cause = "\"" + column + "\" has the empty string as a category, which NULL matches too";
         if (trees.stream().anyMatch(tree -> IntStream.range(0, tree.features().length)
                 .anyMatch(split ->
                         tree.features()[split] == feature && (tree.decisions()[split] & Tree.KNOWS_MISSING) != 0))) {
@@ -71,7 +71,7 @@ public final class PandasCategories {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                cause + "; to predict NULL as LightGBM does, replace it by an unknown text");
+                cause + "; to predict NULL as LightGBM does, replace it with an unknown string");
     }
 
     private static JsonNode parse(String text) {

@@ -150,7 +150,7 @@ final class TreeText {
         for (int split = 0; split < tree.splits(); split++) {
             for (int child : new int[] {tree.left()[split], tree.right()[split]}) {
                 boolean exists = child < 0 ? ~child < leaves : split < child && child < tree.splits();
-                require(exists && !seen.get(child + leaves), "has children that make no tree");
+                require(exists && !seen.get(child + leaves), "has children that do not form a tree");
                 seen.set(child + leaves);
             }
         }

@@ -39,7 +39,7 @@ final class ArrayStreams {
 
     private ByteBuffer read(InputStream in, int bytes) throws IOException {
         if (in.readNBytes(room(bytes).array(), 0, bytes) < bytes) {
-            throw new EOFException("a temporary file with training rows is cut off");
+            throw new EOFException("a temporary file with training rows is truncated");
         }
         return buffer;
     }
