@@ -4,28 +4,39 @@ import io.akkord.image.raster.Raster;
 import java.util.Arrays;
 import java.util.List;
 
-/** How an image is a row: channel after channel, line after line, each sample from 0 to 1. */
+/**
+ * Converts between images and rows of features. A row stores pixel values from 0 to 1 in channel, height, width order.
+ *
+ * @param channels 1 for grayscale or 3 for RGB
+ * @param height the image height in pixels
+ * @param width the image width in pixels
+ */
 public record Pixels(int channels, int height, int width) {
 
     private static final double WHITE = 255;
 
+    /** Creates an image format, requiring 1 or 3 channels and positive dimensions. */
     public Pixels {
         if ((channels != 1 && channels != 3) || height < 1 || width < 1) {
-            throw new LearnException("images are to have " + channels + " channels of " + width + " x " + height
+            throw new LearnException("images cannot have " + channels + " channels of " + width + " x " + height
                     + " pixels; give 1 or 3 channels, and sides of 1 or more");
         }
     }
 
-    /** Refuses rows that are no images. */
+    /**
+     * Returns the image format that a layout describes.
+     *
+     * @throws LearnException if the layout does not consist of unnamed pixels with the channels first
+     */
     public static Pixels of(Layout layout) {
         List<Integer> shape = layout.shape();
         if (shape.size() != 3 || !layout.texts().isEmpty()) {
             throw new LearnException(
-                    "rows of the shape " + shape + " are no images, which have channels, height and width");
+                    "rows of the shape " + shape + " are not images, which have channels, height and width");
         }
         if (!layout.names().isEmpty()) {
             throw new LearnException("the pixels are columns such as \"" + layout.name(0)
-                    + "\", in a range that is not known; give them so");
+                    + "\", in a range that is not known; provide a table with these columns");
         }
         if (shape.get(0) > 3 && (shape.get(2) == 1 || shape.get(2) == 3)) {
             throw new LearnException("rows of the shape " + shape
@@ -34,11 +45,12 @@ public record Pixels(int channels, int height, int width) {
         return new Pixels(shape.get(0), shape.get(1), shape.get(2));
     }
 
+    /** Returns the layout of rows in this image format. */
     public Layout layout() {
         return Layout.ofShape(channels, height, width);
     }
 
-    /** Of an image of this size; a grey one has the same in each channel. */
+    /** Converts an image of this size to a row. A grayscale image is repeated in every channel. */
     public double[] row(Raster image) {
         double[] row = new double[channels * height * width];
         Arrays.setAll(
@@ -47,12 +59,17 @@ public record Pixels(int channels, int height, int width) {
         return row;
     }
 
+    /**
+     * Converts a row to an image with 256 levels per channel.
+     *
+     * @throws LearnException if a value is outside the range 0 to 1
+     */
     public Raster image(double[] row) {
         byte[] samples = new byte[row.length];
         for (int at = 0; at < row.length; at++) {
             if (!(row[at] >= 0 && row[at] <= 1)) {
                 throw new LearnException("a pixel is " + row[at]
-                        + "; give samples from 0 to 1, and scale only after they are described");
+                        + "; use pixel values from 0 to 1, and scale only after extracting image features");
             }
             samples[at % (height * width) * channels + at / (height * width)] = (byte) Math.round(row[at] * WHITE);
         }
