@@ -200,7 +200,8 @@ class LimitsTest extends InEverySession {
     void aLimitThatCannotBeKeptIsRefusedWhereItIsWritten() {
         Task<Integer> task = Task.call(LimitsTest::next, 1);
 
-        assertThatThrownBy(() -> task.withLimit("x", 0)).hasMessage("the size of limit \"x\" is 0; it must be from 1 to 10000");
+        assertThatThrownBy(() -> task.withLimit("x", 0))
+                .hasMessage("the size of limit \"x\" is 0; it must be from 1 to 10000");
         assertThatThrownBy(() -> task.withLimit("", 1)).hasMessageContaining("1 to 100");
         assertThatThrownBy(() -> task.withRate("x", 1, Duration.ZERO)).hasMessageContaining("from 1 ms");
         assertThatThrownBy(() -> task.withRate("x", 1, Duration.ofNanos(5))).hasMessageContaining("whole milliseconds");

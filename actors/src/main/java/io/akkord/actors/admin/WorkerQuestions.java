@@ -67,10 +67,9 @@ record WorkerQuestions(
     /** Workers are asked one after the other until one has the class. */
     private CompletionStage<AdminReply> convertAt(List<Address> workers, AdminCommand.ConvertSignal signal) {
         if (workers.isEmpty()) {
-            return CompletableFuture.completedStage(
-                    new AdminReply.Refused(
-                            "no worker that has and allows the class " + signal.type()
-                                    + " answers, so the signal's value cannot be created; check the name of the class, or start such a worker"));
+            return CompletableFuture.completedStage(new AdminReply.Refused("no worker that has and allows the class "
+                    + signal.type() + " answers, so the signal's value cannot be created; check the name of"
+                    + " the class, or start such a worker"));
         }
         Supplier<CompletionStage<AdminReply>> others = () -> convertAt(workers.subList(1, workers.size()), signal);
         return isOwn(workers.get(0))

@@ -82,7 +82,8 @@ final class ClusterOpenGraph implements OpenGraph {
     @Override
     public synchronized <T> TaskFuture<T> submit(Task<T> task) {
         if (sealing.isPresent()) {
-            throw new GraphRejectedException("graph " + id + " is sealed and accepts no further tasks; open a new graph");
+            throw new GraphRejectedException(
+                    "graph " + id + " is sealed and accepts no further tasks; open a new graph");
         }
         String name = task.key().orElse(TaskNames.ofExtension(extensions));
         GraphSegment segment = compiler.extend(Map.of(name, task));
@@ -115,9 +116,10 @@ final class ClusterOpenGraph implements OpenGraph {
     private void warnIfCalledBefore(String name) {
         if (options.id().isPresent()
                 && Results.await(tasks.status(name + "@1").handle((firstCall, unknown) -> unknown == null))) {
-            Notice.give(
-                    "The stateful object " + name + " of graph " + id
-                            + " has been called before. Calls are identified by their position, so new calls return the recorded results of the earlier calls instead of running. To call an object in its current state, use Session.entity.");
+            Notice.give("The stateful object " + name + " of graph " + id
+                    + " has been called before. Calls are identified by their position, so new calls"
+                    + " return the recorded results of the earlier calls instead of running. To call"
+                    + " an object in its current state, use Session.entity.");
         }
     }
 
@@ -199,7 +201,8 @@ final class ClusterOpenGraph implements OpenGraph {
             Results.await(sent);
         } catch (AkkordException e) {
             throw new AkkordException(
-                    "some submitted tasks were not added to graph " + id + ", and it is not sealed: " + e.getMessage(), e);
+                    "some submitted tasks were not added to graph " + id + ", and it is not sealed: " + e.getMessage(),
+                    e);
         }
     }
 }

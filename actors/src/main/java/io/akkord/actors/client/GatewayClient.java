@@ -285,7 +285,8 @@ final class GatewayClient implements AutoCloseable {
 
     private void end(String why) {
         if (ended == null) {
-            ended = why + "; an unfinished named graph is kept: on a cluster it continues to run and you can attach to it, and in a local session it resumes when you submit it again";
+            ended = why + "; an unfinished named graph is kept: on a cluster it continues to run and you can attach to"
+                    + " it, and in a local session it resumes when you submit it again";
         }
         pending.forEach(question -> fail(question, String.valueOf(ended)));
         endCoordination(why);

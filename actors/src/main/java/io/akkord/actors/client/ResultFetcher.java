@@ -144,9 +144,9 @@ final class ResultFetcher {
     }
 
     static GraphNotFoundException unknown(GraphId id) {
-        return new GraphNotFoundException(
-                "no graph has the id " + id + ": it was never submitted, was deleted, or was lost in a failover of the journal's database and can be submitted again; list the existing graphs with:"
-                        + " akkord list");
+        return new GraphNotFoundException("no graph has the id " + id
+                + ": it was never submitted, was deleted, or was lost in a failover of the journal's"
+                + " database and can be submitted again; list the existing graphs with:" + " akkord list");
     }
 
     /** The exception that stands for a refusal. */

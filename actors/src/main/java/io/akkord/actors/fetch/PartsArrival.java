@@ -96,7 +96,11 @@ public final class PartsArrival {
             int task = tasks[reasons.firstKey()];
             String others = reasons.size() == 1 ? "" : ", nor " + (reasons.size() - 1) + " others";
             try (LogFields fields = LogFields.of(graph, task)) {
-                log.warn("the result of task {} could not be fetched{}: {}", task, others, reasons.get(reasons.firstKey()));
+                log.warn(
+                        "the result of task {} could not be fetched{}: {}",
+                        task,
+                        others,
+                        reasons.get(reasons.firstKey()));
             }
         }
         return reasons;

@@ -65,7 +65,8 @@ public final class CodeReceiver {
                     allowed
                             ? reply.call()
                             : new ClientReply.Refused(
-                                    "the coordinator does not accept sent code; set akkord.allow-code = on for coordinators and workers"));
+                                    "the coordinator does not accept sent code; set akkord.allow-code = on"
+                                            + " for coordinators and workers"));
         } catch (Exception e) {
             lines.send(client, new ClientReply.Refused("it cannot be stored in " + store + ": " + e));
         }

@@ -144,7 +144,8 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                         afterwards.get().whenComplete((done, error) -> tellDeleted(client, error));
                     } else {
                         client.tell(new ClientReply.Refused("graph " + graph
-                                + " cannot be deleted: it has been restarted, has no journal, or its disk is full; see: akkord status "
+                                + " cannot be deleted: it has been restarted, has no journal, or its disk is"
+                                + " full; see: akkord status "
                                 + graph));
                     }
                 });

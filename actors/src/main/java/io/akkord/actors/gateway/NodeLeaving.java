@@ -49,7 +49,9 @@ final class NodeLeaving {
     private void askSelf(GatewayCommand.AskToLeave ask, int coordinators) {
         if (coordinators == 1) {
             ask.replyTo()
-                    .tell(new ClientReply.Refused(ask.node() + " is the only coordinator: no other node can take over its graphs. To stop it anyway, send SIGTERM to its process; the graphs resume when it restarts"));
+                    .tell(new ClientReply.Refused(ask.node()
+                            + " is the only coordinator: no other node can take over its graphs. To stop it anyway,"
+                            + " send SIGTERM to its process; the graphs resume when it restarts"));
             return;
         }
         ask.replyTo().tell(new ClientReply.NodeLeaves(ask.node()));

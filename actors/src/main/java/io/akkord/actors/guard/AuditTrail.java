@@ -74,7 +74,8 @@ final class AuditTrail {
             }
             Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            context.getLog().warn("the audit trail {} cannot be written ({}), so this entry is missing: {}", file, e, line);
+            context.getLog()
+                    .warn("the audit trail {} cannot be written ({}), so this entry is missing: {}", file, e, line);
         }
     }
 }

@@ -80,7 +80,8 @@ public final class SpaceGauge {
 
     /** Why new graphs are not taken, and what to do about it. */
     public synchronized String refusal() {
-        return "new graphs are rejected: the disk of " + where + " has " + (free >> 20) + " MiB free, below the minimum of "
+        return "new graphs are rejected: the disk of " + where + " has " + (free >> 20)
+                + " MiB free, below the minimum of "
                 + (limits.admission() >> 20)
                 + " MiB (akkord.storage.stop-admission-below); free up disk space, for"
                 + " example with \"akkord journal prune --keep N --cluster HOST:PORT\", and submit again";

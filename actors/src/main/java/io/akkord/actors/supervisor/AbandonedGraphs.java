@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class AbandonedGraphs {
 
     /** Why such a graph does not go on. */
-    static final String PAUSE = "an earlier program left this graph unfinished; it resumes when it is submitted again under its name, or when a client attaches to it and requests a result";
+    static final String PAUSE =
+            "an earlier program left this graph unfinished; it resumes when it is submitted again under"
+                    + " its name, or when a client attaches to it and requests a result";
 
     private final boolean wait;
     private final CompletableFuture<List<String>> found = new CompletableFuture<>();

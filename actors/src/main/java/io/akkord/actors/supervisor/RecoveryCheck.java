@@ -18,7 +18,11 @@ record RecoveryCheck(
     boolean isDoubtful() {
         boolean isDoubtful = environment.unreadable().isDoubtful(journal);
         if (isDoubtful) {
-            context.getLog().info("graph {} is being read again, because the problem may be temporary: {}", id, journal.damage());
+            context.getLog()
+                    .info(
+                            "graph {} is being read again, because the problem may be temporary: {}",
+                            id,
+                            journal.damage());
         }
         return isDoubtful;
     }

@@ -83,8 +83,8 @@ final class ResultReplies {
         }
         if (result instanceof TaskResult.Released) {
             return new ClientReply.ResultMissing(
-                    "the result of " + key
-                            + " was released because no task needed it any longer; mark the task checkpointed() or make it an output");
+                    "the result of " + key + " was released because no task needed it any longer; mark the task"
+                            + " checkpointed() or make it an output");
         }
         if (result instanceof TaskResult.Pending) {
             return new ClientReply.ResultMissing("the graph ended before " + key + " was computed"

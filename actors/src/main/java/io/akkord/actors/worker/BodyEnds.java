@@ -159,12 +159,14 @@ final class BodyEnds {
     /** Reads like an exception that the body threw where its thread is. */
     private Failure failure(BodyRun run, StuckBody body, StackTraceElement[] stack) {
         Duration grace = host.settings().worker().interruptGrace();
-        TimeoutException error = new TimeoutException(deadline(run) + " passed, and the task ignored the interrupt for " + DurationText.of(grace) + ": " + body.describe("#" + body.task()));
+        TimeoutException error = new TimeoutException(deadline(run) + " passed, and the task ignored the interrupt for "
+                + DurationText.of(grace) + ": " + body.describe("#" + body.task()));
         error.setStackTrace(stack);
         return Failures.of(error);
     }
 
     private static String deadline(BodyRun run) {
-        return "the deadline of " + DurationText.of(run.row().options().deadline().orElse(Duration.ZERO));
+        return "the deadline of "
+                + DurationText.of(run.row().options().deadline().orElse(Duration.ZERO));
     }
 }

@@ -54,7 +54,8 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
             ValueCodec.Digest digest = measure.digest();
             if (digest.size() > EncodedValue.MOST_BYTES) {
                 throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, which is more than 1 TiB; split it across several tasks, for example by using smaller partitions");
+                        + " bytes, which is more than 1 TiB; split it across several tasks, for example by"
+                        + " using smaller partitions");
             }
             boolean isParts = value instanceof ResultSnapshot.Shared shared && shared.value() instanceof Parts;
             if (digest.size() > EncodedValue.MOST_IN_ARRAY

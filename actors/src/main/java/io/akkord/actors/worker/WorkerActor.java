@@ -278,7 +278,9 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         }
         links.tick();
         for (String graph : links.abandon(abandonedNanos)) {
-            getContext().getLog().warn("graph {} no longer has a supervisor; this worker discards its tasks and results", graph);
+            getContext()
+                    .getLog()
+                    .warn("graph {} no longer has a supervisor; this worker discards its tasks and results", graph);
         }
         host.locked(() ->
                 reportAsked |= host.supply().assignment().reporting().overdue(System.nanoTime()) == PendingSend.REPORT);

@@ -25,7 +25,10 @@ public final class PropertyMetadata {
     /** @param args the file to write */
     public static void main(String[] args) throws IOException {
         PropertyMetadata metadata = new PropertyMetadata();
-        metadata.property(Mode.KEY, TEXT, "Selects where graphs run. The default is cluster if akkord.cluster is set, and local otherwise.");
+        metadata.property(
+                Mode.KEY,
+                TEXT,
+                "Selects where graphs run. The default is cluster if akkord.cluster is set, and local" + " otherwise.");
         metadata.hint(Mode.KEY, Stream.of(Mode.values()).map(Mode::word).toList());
         metadata.property(
                         AkkordAutoConfiguration.HEALTH_ENABLED,

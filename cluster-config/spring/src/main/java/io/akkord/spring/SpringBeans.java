@@ -169,7 +169,8 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
     public Object get(String name) {
         if (!gate.isOpen() && !isComplete(name)) {
             throw new InstanceUnavailableException(
-                    "the bean \"" + name + "\" is not initialized yet, or has already been destroyed. A bean must not wait"
+                    "the bean \"" + name
+                            + "\" is not initialized yet, or has already been destroyed. A bean must not wait"
                             + " for one of its own methods as a task while it is being initialized",
                     null);
         }

@@ -104,7 +104,8 @@ class TimeTravelTest {
         JsonNode before = json(run("journal", "replay", "run-1", "--at", "2001-01-01T00:00:00Z", "--json")
                 .out());
         assertThat(before.get("at").asInt()).isZero();
-        assertThat(run("journal", "replay", "run-1", "--at", "yesterday").err()).contains("is not a valid point in the history");
+        assertThat(run("journal", "replay", "run-1", "--at", "yesterday").err())
+                .contains("is not a valid point in the history");
     }
 
     @Test

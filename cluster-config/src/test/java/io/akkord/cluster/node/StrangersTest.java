@@ -64,7 +64,7 @@ class StrangersTest {
         assertThat(compute("ours")).isEqualTo(4);
         assertThatThrownBy(() -> compute("theirs"))
                 .isInstanceOf(ClusterUnavailableException.class)
-                .hasMessageContaining("the cluster at " + node.address() + " does not let this program in")
+                .hasMessageContaining("the cluster at " + node.address() + " rejects this program")
                 .hasMessageContaining(directory.resolve("theirs").toString())
                 .hasMessageContaining("--secret-file");
     }
@@ -74,7 +74,7 @@ class StrangersTest {
         String worker = "akkord { roles = worker, join = \"" + node.address() + "\" }";
         assertThatThrownBy(() -> AkkordNode.start(settings("theirs", worker)))
                 .isInstanceOf(ClusterUnavailableException.class)
-                .hasMessageContaining("does not let this program in");
+                .hasMessageContaining("rejects this program");
     }
 
     @Test
@@ -106,7 +106,7 @@ class StrangersTest {
 
         assertThat(list(classes, theirs))
                 .startsWith("6 ")
-                .contains("does not let this program in")
+                .contains("rejects this program")
                 .contains("--secret-file");
         Files.copy(directory.resolve("ours"), theirs, StandardCopyOption.REPLACE_EXISTING);
         own(theirs);

@@ -87,7 +87,8 @@ public final class GraphAudit {
     /** Rules about everything can only be looked at in a history that has everything. */
     private boolean isCut(AuditedEvent first) {
         cut = epoch == 0 && first.number() > 1 && first.event() instanceof GraphEvent.ResultsCarried;
-        findings.require(!cut, AuditRule.INTACT, () -> "the history was truncated here; only a complete history can be audited");
+        findings.require(
+                !cut, AuditRule.INTACT, () -> "the history was truncated here; only a complete history can be audited");
         return cut;
     }
 

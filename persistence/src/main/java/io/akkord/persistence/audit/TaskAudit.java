@@ -100,7 +100,8 @@ final class TaskAudit {
             int task = columns.tasks()[row];
             int digest = columns.digests()[row];
             requireDispatched(task, columns.attempts()[row], event.workers()[row]);
-            findings.require(!isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure but was recomputed");
+            findings.require(
+                    !isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure but was recomputed");
             findings.require(
                     digests.getOrDefault(task, digest) == digest,
                     AuditRule.SAME_RESULT,

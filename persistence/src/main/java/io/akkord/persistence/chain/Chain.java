@@ -120,7 +120,8 @@ public final class Chain {
                     persistenceId,
                     head.number(),
                     Damage.Kind.LINK,
-                    "the journal is at " + head + ", but the high-water mark is at " + mark + ": they belong to different histories"));
+                    "the journal is at " + head + ", but the high-water mark is at " + mark
+                            + ": they belong to different histories"));
         }
     }
 

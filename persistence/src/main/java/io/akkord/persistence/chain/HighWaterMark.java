@@ -184,8 +184,8 @@ public final class HighWaterMark implements AutoCloseable {
                 persistenceId,
                 last + 1,
                 Damage.Kind.TAIL,
-                "the journal ends at " + last + ", but its high-water mark " + path() + (damaged ? " is damaged" : " is missing")
-                        + ", so later events may be lost"));
+                "the journal ends at " + last + ", but its high-water mark " + path()
+                        + (damaged ? " is damaged" : " is missing") + ", so later events may be lost"));
     }
 
     /** The file that it stands in. */

@@ -41,8 +41,8 @@ public final class SnapshotRecord {
         int stored = ByteBuffer.wrap(bytes).getInt(CRC_AT);
         int computed = Envelope.crc(bytes, CRC_AT);
         if (stored != computed) {
-            return Optional.of(
-                    String.format("the snapshot's CRC32C is %08x, but the computed checksum is %08x", stored, computed));
+            return Optional.of(String.format(
+                    "the snapshot's CRC32C is %08x, but the computed checksum is %08x", stored, computed));
         }
         return bytes[0] == FORMAT
                 ? Optional.empty()

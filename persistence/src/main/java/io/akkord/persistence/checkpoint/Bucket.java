@@ -77,7 +77,9 @@ public record Bucket(StoreLocation place, boolean waits) {
                 && storage.names(folder).contains(name);
         storage.delete(url);
         if (isReplaced || !isKept) {
-            throw new IOException("the server does not support conditional writes (If-None-Match), or does not list new files immediately");
+            throw new IOException(
+                    "the server does not support conditional writes (If-None-Match), or does not list new files"
+                            + " immediately");
         }
     }
 

@@ -276,7 +276,9 @@ public final class CheckpointStore {
         try {
             if (folder.hasResults()) {
                 LOG.warn(
-                        "graph {} found stored results of another graph with the same name and moved them to {}; delete them if they are not needed, and use different graph names in different clusters",
+                        "graph {} found stored results of another graph with the same name and moved them"
+                                + " to {}; delete them if they are not needed, and use different graph names in"
+                                + " different clusters",
                         graph,
                         place.resolve(folder.setAside()));
             }

@@ -99,8 +99,9 @@ public final class LevelDbPreflight {
         // A FileStore would look for the mount point, and finds none in a chroot.
         long free = directory.toFile().getUsableSpace();
         if (free < minFreeBytes) {
-            throw new JournalUnavailableException("the journal " + directory + " has " + (free >> 20)
-                    + " MiB free, and needs " + (minFreeBytes >> 20) + " MiB; free up disk space or specify another directory");
+            throw new JournalUnavailableException(
+                    "the journal " + directory + " has " + (free >> 20) + " MiB free, and needs " + (minFreeBytes >> 20)
+                            + " MiB; free up disk space or specify another directory");
         }
     }
 

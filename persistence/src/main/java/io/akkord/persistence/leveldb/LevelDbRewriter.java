@@ -68,12 +68,14 @@ public final class LevelDbRewriter {
                 copyIndex(reader, db, id -> keep.containsKey(id) || anew.containsKey(id), Map.of());
             } catch (UncheckedIOException e) {
                 LOG.warn(
-                        "the names of pruned graphs could only be partly copied, so the remaining names are no longer reserved: {}",
+                        "the names of pruned graphs could only be partly copied, so the remaining names"
+                                + " are no longer reserved: {}",
                         e.getMessage());
             }
         } catch (IOException | DBException e) {
             throw new JournalUnavailableException(
-                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check the free disk space and the permissions",
+                    "the new journal " + target + " cannot be written: " + e.getMessage()
+                            + "; check the free disk space and the permissions",
                     e);
         }
     }
@@ -107,7 +109,8 @@ public final class LevelDbRewriter {
             copyIndex(reader, db, id -> dropped.contains(id) || added.containsKey(id), names);
         } catch (IOException | UncheckedIOException | DBException e) {
             throw new JournalUnavailableException(
-                    "the new journal " + target + " cannot be written: " + e.getMessage() + "; check the free disk space and the permissions",
+                    "the new journal " + target + " cannot be written: " + e.getMessage()
+                            + "; check the free disk space and the permissions",
                     e);
         }
     }

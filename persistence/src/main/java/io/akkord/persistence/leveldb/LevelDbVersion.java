@@ -30,9 +30,9 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
         }
         int version = stored();
         if (version > ClusterVersion.NEWEST) {
-            throw new JournalVersionException(
-                    "the journal " + journal + " has version " + version + ", but this program supports "
-                            + ClusterVersion.NEWEST + "; use an Akkord release at least as new as the one that wrote it");
+            throw new JournalVersionException("the journal " + journal + " has version " + version
+                    + ", but this program supports " + ClusterVersion.NEWEST
+                    + "; use an Akkord release at least as new as the one that wrote it");
         }
         return version;
     }

@@ -125,7 +125,10 @@ final class UnsyncedMarks implements AutoCloseable {
             files.sync(notes.values());
             delete(db, notes.keySet());
         } catch (IOException | DBException e) {
-            LOG.warn("{} new high-water marks cannot be synced; the next start writes them again: {}", notes.size(), e.toString());
+            LOG.warn(
+                    "{} new high-water marks cannot be synced; the next start writes them again: {}",
+                    notes.size(),
+                    e.toString());
         }
     }
 

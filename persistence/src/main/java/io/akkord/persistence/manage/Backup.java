@@ -132,7 +132,9 @@ public final class Backup {
             }
         } catch (IOException | UncheckedIOException e) {
             throw new JournalUnavailableException(
-                    "the backup " + target + " cannot be written: " + e + "; check the free disk space and the permissions", e);
+                    "the backup " + target + " cannot be written: " + e
+                            + "; check the free disk space and the permissions",
+                    e);
         }
     }
 

@@ -89,7 +89,9 @@ public final class PostgresEdit implements HistoryEdit {
         if (!right.tryFound()) {
             String holders = right.holders().orElse("somebody");
             throw new JournalOpenElsewhereException(
-                    "the journal " + access + " is in use by " + holders + ". Coordinators prune automatically according to akkord.journal.keep-graphs and keep-for; for any other change, stop them first",
+                    "the journal " + access + " is in use by " + holders
+                            + ". Coordinators prune automatically according to akkord.journal.keep-graphs and"
+                            + " keep-for; for any other change, stop them first",
                     holders);
         }
     }

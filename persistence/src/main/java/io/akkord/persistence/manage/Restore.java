@@ -52,9 +52,9 @@ public final class Restore {
         try (GraphJournal backup = GraphJournal.open(journal);
                 HistoryEdit edit = edits.get()) {
             if (!edit.histories().persistenceIds().isEmpty()) {
-                throw new JournalUnavailableException(
-                        "the journal " + place
-                                + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has created");
+                throw new JournalUnavailableException("the journal " + place
+                        + " is not empty; restore into a new directory, or into a new schema that"
+                        + " \"akkord journal create-schema\" has created");
             }
             NeededFiles files = new NeededFiles(store, leftOut -> {});
             for (String id : backup.persistenceIds()) {

@@ -68,7 +68,8 @@ final class StateMirror {
         } catch (NoSuchFileException deleted) {
             // The caller finds that the file has no size.
         } catch (IOException e) {
-            throw new JournalUnavailableException(copy + " cannot be written: " + e + "; check the free disk space and the permissions", e);
+            throw new JournalUnavailableException(
+                    copy + " cannot be written: " + e + "; check the free disk space and the permissions", e);
         }
     }
 }

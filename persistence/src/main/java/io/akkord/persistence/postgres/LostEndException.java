@@ -11,6 +11,8 @@ public final class LostEndException extends AkkordException {
 
     LostEndException(String persistenceId, long missing) {
         super("event " + missing + " of " + persistenceId
-                + " was committed, but is missing: the database has lost its latest events, possibly in a failover to a lagging standby. The journal is read again, and work resumes from the remaining events");
+                + " was committed, but is missing: the database has lost its latest events, possibly in a"
+                + " failover to a lagging standby. The journal is read again, and work resumes from the"
+                + " remaining events");
     }
 }

@@ -49,7 +49,8 @@ public final class PostgresProblems {
                     + SETTINGS + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
             case "08004" -> "the server asks the user " + access.user() + " for a password, but none is set (" + said
                     + "); set the environment variable AKKORD_POSTGRESQL_PASSWORD";
-            case "3D000" -> "there is no such database (" + said + "); create it, or set " + SETTINGS + "url to another";
+            case "3D000" -> "there is no such database (" + said + "); create it, or set " + SETTINGS
+                    + "url to another";
             case NO_RIGHT -> "the user " + access.user() + " may not read and write the journal (" + said
                     + "); its owner can grant that: " + grants(access);
             case READ_ONLY -> "the server is read-only (" + said + "); specify the primary";
@@ -59,8 +60,8 @@ public final class PostgresProblems {
                     + SETTINGS + "connections";
             default -> isOutage(cause)
                     ? said.contains("targetServerType")
-                            ? "no server there accepts writes, only standbys answer; specify the primary, or all of them:"
-                                    + " jdbc:postgresql://one:5432,other:5432/database"
+                            ? "no server there accepts writes, only standbys answer; specify the primary, or"
+                                    + " all of them:" + " jdbc:postgresql://one:5432,other:5432/database"
                             : "no server answers there (" + said + "); is it running, and is " + SETTINGS + "url right?"
                     : said + " (SQL state " + state + ")";
         };

@@ -154,7 +154,8 @@ public final class PostgresSchema implements StoredVersion {
             }
             LOG.warn(
                     "the user {} may not add the index of graphs to schema {}, so named graphs are not pruned; its owner"
-                            + " can add it with \"akkord journal create-schema\", and must grant privileges on its tables",
+                            + " can add it with \"akkord journal create-schema\", and must grant privileges"
+                            + " on its tables",
                     access.user(),
                     access.schema());
         }

@@ -35,7 +35,10 @@ public final class HistoryVerifier<E> {
         if (entry.sequenceNumber() != expected && !chain.isAtOrigin()) {
             fail(Damage.Kind.GAP, expected, "the store has " + entry.sequenceNumber() + " in its place");
         } else if (!entry.isRecord()) {
-            fail(Damage.Kind.FORMAT, expected, "serializer " + entry.serializer() + " wrote it, which is not Akkord's serializer");
+            fail(
+                    Damage.Kind.FORMAT,
+                    expected,
+                    "serializer " + entry.serializer() + " wrote it, which is not Akkord's serializer");
         }
         return chain.accept(entry.record())
                 .filter(body -> liesUnderItsNumber(entry))

@@ -34,8 +34,9 @@ public sealed interface PastMoment {
         }
         return instant(text)
                 .<PastMoment>map(AtInstant::new)
-                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not a valid point in the history; specify the number of an"
-                        + " event, an instant such as 2026-11-21T14:00:00Z, or last"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "\"" + text + "\" is not a valid point in the history; specify the number of an"
+                                + " event, an instant such as 2026-11-21T14:00:00Z, or last"));
     }
 
     private static Optional<Instant> instant(String text) {

@@ -36,7 +36,8 @@ final class Columns {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" is not a known " + type.getSimpleName() + "; a newer Akkord wrote it: use a release that is at least as new",
+                    "\"" + name + "\" is not a known " + type.getSimpleName()
+                            + "; a newer Akkord wrote it: use a release that is at least as new",
                     e);
         }
     }

@@ -34,7 +34,8 @@ public sealed interface Awaited {
         /** Creates a wait for an instant, which must be within 8,000 years of 1970. */
         public Time {
             if (Math.abs(instant.getEpochSecond()) > TimeUnit.DAYS.toSeconds(365 * 8000)) {
-                throw new IllegalArgumentException("the time is " + instant + "; it must be within 8,000 years of 1970");
+                throw new IllegalArgumentException(
+                        "the time is " + instant + "; it must be within 8,000 years of 1970");
             }
         }
     }
@@ -60,8 +61,8 @@ public sealed interface Awaited {
          */
         public static String requireName(String name) {
             if (name.isEmpty() || name.length() > 200 || !UnicodeText.isWellFormed(name)) {
-                throw new IllegalArgumentException(
-                        "the signal's name is \"" + name + "\"; it must have 1 to 200 characters and no unpaired surrogate");
+                throw new IllegalArgumentException("the signal's name is \"" + name
+                        + "\"; it must have 1 to 200 characters and no unpaired surrogate");
             }
             return name;
         }
@@ -90,7 +91,8 @@ public sealed interface Awaited {
     /** A negative time is that until a deadline which has just passed, and it is over at once. */
     private static Duration checkedLength(Duration length) {
         if (length.toDays() > 365_000) {
-            throw new IllegalArgumentException("the time to wait is " + length + "; it must be at most a thousand years");
+            throw new IllegalArgumentException(
+                    "the time to wait is " + length + "; it must be at most a thousand years");
         }
         return length.isNegative() ? Duration.ZERO : length;
     }

@@ -35,8 +35,8 @@ public final class CurrentSession implements AutoCloseable {
         Supplier<Session> session = BOUND.get();
         if (session == null) {
             throw new IllegalStateException(
-                    "this thread is not running a task; call Session.current() in the thread that runs the operation, or open a session with"
-                            + " Akkord.local() or Akkord.connect()");
+                    "this thread is not running a task; call Session.current() in the thread that runs the"
+                            + " operation, or open a session with" + " Akkord.local() or Akkord.connect()");
         }
         return session.get();
     }

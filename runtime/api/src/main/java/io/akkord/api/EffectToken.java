@@ -42,7 +42,8 @@ public record EffectToken(String graph, int task) {
         EffectToken token = CURRENT.get();
         if (token == null) {
             throw new IllegalStateException(
-                    "this thread is not running an effect; mark the task with effect(), and read the token in the thread that runs the task");
+                    "this thread is not running an effect; mark the task with effect(), and read the token"
+                            + " in the thread that runs the task");
         }
         return token;
     }

@@ -83,8 +83,8 @@ public final class Entity<S> {
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the method says what it returns
     private <R> R send(String key, List<Object> request) {
         if (key.length() > 200 || key.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException(
-                    "the idempotency key has " + key.length() + " characters; it must have at most 200, and no NUL character");
+            throw new IllegalArgumentException("the idempotency key has " + key.length()
+                    + " characters; it must have at most 200, and no NUL character");
         }
         GraphHandle<Object> graph = session.submit(id.value(), EntityGraph.start());
         session.signal(id, EntityGraph.CALL, request, key);

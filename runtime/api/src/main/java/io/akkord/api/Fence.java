@@ -13,7 +13,8 @@ public record Fence(String lock, long token) {
     /** Creates a fence whose token must be positive. */
     public Fence {
         if (token < 1) {
-            throw new IllegalArgumentException("the token is " + token + "; use the fence that the lock passed to your action");
+            throw new IllegalArgumentException(
+                    "the token is " + token + "; use the fence that the lock passed to your action");
         }
     }
 }

@@ -91,8 +91,8 @@ public interface GraphHandle<T> {
      * @param by the name of the requester, which is recorded in the journal
      */
     default CompletionStage<GraphStatus> replaceCode(String by) {
-        return CompletableFuture.failedStage(
-                new GraphRejectedException("this session sends no code, so it cannot replace the code of graph " + id()));
+        return CompletableFuture.failedStage(new GraphRejectedException(
+                "this session sends no code, so it cannot replace the code of graph " + id()));
     }
 
     /** Specifies how to continue a replay that has omitted a recorded call with side effects. */

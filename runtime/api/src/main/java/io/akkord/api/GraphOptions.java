@@ -63,8 +63,8 @@ public record GraphOptions(
             throw new IllegalArgumentException("the weight is " + weight + "; it must be from 1 to " + MOST_WEIGHT);
         }
         if (speculation != 0 && !(speculation >= 1 && speculation <= MOST_SPECULATION)) {
-            throw new IllegalArgumentException("the speculation factor is " + speculation
-                    + "; it must be from 1 to " + MOST_SPECULATION + ", or 0 to disable speculation");
+            throw new IllegalArgumentException("the speculation factor is " + speculation + "; it must be from 1 to "
+                    + MOST_SPECULATION + ", or 0 to disable speculation");
         }
     }
 

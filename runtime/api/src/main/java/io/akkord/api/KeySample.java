@@ -62,8 +62,9 @@ public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) 
      */
     public KeySample<K> mergedWith(KeySample<K> other) {
         if (size != other.size || seed != other.seed) {
-            throw new IllegalArgumentException("samples of size " + size + " and seed " + seed + " and of size "
-                    + other.size + " and seed " + other.seed + " cannot be merged; use the same size and seed for both");
+            throw new IllegalArgumentException(
+                    "samples of size " + size + " and seed " + seed + " and of size " + other.size + " and seed "
+                            + other.seed + " cannot be merged; use the same size and seed for both");
         }
         return smallest(size, seed, Stream.concat(drawn(), other.drawn()));
     }

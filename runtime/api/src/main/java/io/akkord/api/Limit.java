@@ -44,8 +44,8 @@ public record Limit(String name, int size, Duration period) {
     }
 
     private static IllegalArgumentException unfit(String name, Duration period) {
-        return new IllegalArgumentException("the period of rate \"" + name + "\" is " + period
-                + "; use whole milliseconds, from 1 ms to 366 days");
+        return new IllegalArgumentException(
+                "the period of rate \"" + name + "\" is " + period + "; use whole milliseconds, from 1 ms to 366 days");
     }
 
     /**
@@ -54,8 +54,8 @@ public record Limit(String name, int size, Duration period) {
      */
     public static String checkName(String name) {
         if (name.isEmpty() || name.length() > LONGEST_NAME || !UnicodeText.isWellFormed(name)) {
-            throw new IllegalArgumentException(
-                    "the name is \"" + name + "\"; it must have 1 to " + LONGEST_NAME + " characters and no unpaired surrogate");
+            throw new IllegalArgumentException("the name is \"" + name + "\"; it must have 1 to " + LONGEST_NAME
+                    + " characters and no unpaired surrogate");
         }
         return name;
     }

@@ -10,6 +10,7 @@ public final class LockLostException extends AkkordException {
     /** Creates an exception for the fence that has lost its lock. */
     public LockLostException(Fence fence) {
         super("lock \"" + fence.lock() + "\" is not held by token " + fence.token()
-                + " anymore: it was released, or its holder was unreachable for akkord.coordinator.lock-lease; acquire the lock again and reread the data that it protects");
+                + " anymore: it was released, or its holder was unreachable for"
+                + " akkord.coordinator.lock-lease; acquire the lock again and reread the data that it" + " protects");
     }
 }

@@ -94,8 +94,8 @@ public final class Parts<T> {
      */
     public static <T> List<Task<List<T>>> ranges(List<Task<Parts<T>>> producers, int first, int count) {
         if (first < 0 || count < 0 || count > LAST - first) {
-            throw new IllegalArgumentException(
-                    count + " parts from index " + first + " were requested; indexes must be at least 0 and less than " + LAST);
+            throw new IllegalArgumentException(count + " parts from index " + first
+                    + " were requested; indexes must be at least 0 and less than " + LAST);
         }
         return readers(producers, count, index -> first + index);
     }
@@ -130,8 +130,8 @@ public final class Parts<T> {
                     || list.key().isPresent()
                     || !list.options().equals(TaskOptions.DEFAULT)) {
                 throw new IllegalArgumentException(
-                        list
-                                + " cannot be concatenated; pass lists returned by an exchange or by Task.gather, without keys and options");
+                        list + " cannot be concatenated; pass lists returned by an exchange or by"
+                                + " Task.gather, without keys and options");
             }
             inputs.addAll(list.inputs() instanceof ExchangeInputs read ? read.compact() : list.inputs());
         }

@@ -39,7 +39,8 @@ public record RetryPolicy(
      */
     public RetryPolicy {
         if (maxTries < 1) {
-            throw new IllegalArgumentException("maxTries is " + maxTries + "; it must be at least 1 (1 means no retry)");
+            throw new IllegalArgumentException(
+                    "maxTries is " + maxTries + "; it must be at least 1 (1 means no retry)");
         }
         if (!(factor >= 1.0) || factor > 1000) {
             throw new IllegalArgumentException("factor is " + factor + "; it must be from 1 to 1000");

@@ -108,8 +108,7 @@ public final class Task<T> {
      */
     public static <T> Task<T> literal(T value) {
         if (value == null) {
-            throw new IllegalArgumentException(
-                    "the literal is null; pass an Optional or a placeholder value");
+            throw new IllegalArgumentException("the literal is null; pass an Optional or a placeholder value");
         }
         return new Task<>(
                 Kind.LITERAL, Optional.empty(), List.of(), Optional.of(value), Optional.empty(), TaskOptions.DEFAULT);

@@ -21,7 +21,8 @@ public abstract class TaskCodec {
         TaskCodec codec = BOUND.get();
         if (codec == null) {
             throw new IllegalStateException(
-                    "this thread is not running an operation of a collection; use the codec in the thread in which the operation was called");
+                    "this thread is not running an operation of a collection; use the codec in the thread"
+                            + " in which the operation was called");
         }
         return codec;
     }

@@ -95,7 +95,8 @@ public record TaskOptions(
         });
         expectedBytes.ifPresent(bytes -> {
             if (bytes < 0) {
-                throw new IllegalArgumentException("the expected result has " + bytes + " bytes; the size must not be negative");
+                throw new IllegalArgumentException(
+                        "the expected result has " + bytes + " bytes; the size must not be negative");
             }
         });
         resources = java.util.Collections.unmodifiableMap(new TreeMap<>(resources));

@@ -19,7 +19,8 @@ public final class WaitTimeoutException extends AkkordException {
      */
     public static WaitTimeoutException ofCall(GraphId graph, Duration limit) {
         return new WaitTimeoutException("graph " + graph + " had no result within " + limit
-                + " and is cancelled; increase the timeout, or use submit so that the graph continues without its caller");
+                + " and is cancelled; increase the timeout, or use submit so that the graph continues"
+                + " without its caller");
     }
 
     /**

@@ -105,7 +105,8 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 throw new FileSystemException(
                         child.location().toString(),
                         null,
-                        "has a key that is not a valid path, so it cannot be replaced; delete it, or write to another directory");
+                        "has a key that is not a valid path, so it cannot be replaced; delete it, or write"
+                                + " to another directory");
             } else {
                 paths.add(target.relative(child.location()));
             }

@@ -47,7 +47,8 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         public Part {
             if (Arrays.stream(name.split("/", -1)).anyMatch(step -> step.isEmpty() || Glob.isHidden(step))) {
                 throw new IllegalArgumentException(
-                        "'" + name + "' cannot be a part of an output directory: it must be a relative path without hidden names");
+                        "'" + name + "' cannot be a part of an output directory: it must be a relative path without"
+                                + " hidden names");
             }
             requireDrawn(attempt);
         }

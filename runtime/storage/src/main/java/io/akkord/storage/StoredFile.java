@@ -17,9 +17,7 @@ public record StoredFile(String url, long size, String version) {
     static StoredFile of(Entry file) throws IOException {
         if (file.size() < 0) {
             throw new FileSystemException(
-                    file.location().toString(),
-                    null,
-                    "is a pipe, a device or a broken link; only files can be read");
+                    file.location().toString(), null, "is a pipe, a device or a broken link; only files can be read");
         }
         String path = file.location().path() + "/";
         if (path.contains("/./") || path.contains("/../")) {

@@ -109,7 +109,8 @@ public final class TableFormats {
 
         String cannotBeRead() {
             String advice = format == Format.HUDI
-                    ? "Akkord cannot read that format. Export the table to an ordinary directory with a tool that reads it"
+                    ? "Akkord cannot read that format. Export the table to an ordinary directory with a tool"
+                            + " that reads it"
                     : "Read it with Tables.%1$s(\"%2$s\") or in SQL with %1$s_scan('%2$s')"
                             .formatted(format.name().toLowerCase(Locale.ROOT), root().orElse("folder of the table"));
             return described() + ". Its data files also hold rows that were deleted or replaced. " + advice
@@ -117,7 +118,9 @@ public final class TableFormats {
         }
 
         String cannotBeWritten() {
-            return described() + ". Akkord cannot write that format yet, and plain files would damage the table. Write to another directory, or delete the table first if it is no longer needed";
+            return described()
+                    + ". Akkord cannot write that format yet, and plain files would damage the table. Write to"
+                    + " another directory, or delete the table first if it is no longer needed";
         }
 
         private String described() {

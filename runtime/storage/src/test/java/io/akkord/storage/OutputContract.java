@@ -75,7 +75,8 @@ abstract class OutputContract extends StoreContract {
         OutputFolder folder = OutputFolder.open(root + "/out", true);
         List<Part> parts = List.of(folder.write("a.csv", of("a")), new Part("b.csv", "0123456789abcdef"));
 
-        assertThatThrownBy(() -> OutputFolder.publish(folder, List.of(parts))).hasMessageContaining("b.csv disappeared");
+        assertThatThrownBy(() -> OutputFolder.publish(folder, List.of(parts)))
+                .hasMessageContaining("b.csv disappeared");
         assertThat(contents("/out")).containsExactly("old");
     }
 

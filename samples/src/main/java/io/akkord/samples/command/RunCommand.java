@@ -29,9 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The group of samples. */
-@Command(
-        name = "run",
-        description = "Runs a sample program.")
+@Command(name = "run", description = "Runs a sample program.")
 final class RunCommand implements Runnable {
 
     @Spec

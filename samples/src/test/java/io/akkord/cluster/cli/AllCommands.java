@@ -17,7 +17,7 @@ public final class AllCommands {
 
     /** Every command, its flags, and the places of its arguments. Flags of all commands are those of the root. */
     public static Collection<String> lines() {
-        
+
         TreeSet<String> lines = new TreeSet<>();
         add(root(), lines);
         return lines;

@@ -1,8 +1,8 @@
 package io.akkord.samples.docs;
 
-import java.util.Locale;
 import io.akkord.cluster.cli.AllCommands;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -18,8 +18,8 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandPages {
 
     private static final Set<String> SAMPLES = Set.of("demo", "run", "run-workflow", "bench", "chaos");
-    private static final Pattern CODE_OR_MARKUP =
-            Pattern.compile("(`[^`]*`)|(?<![\\w-])(--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*)+(?!\\.?[\\w*]))|[*<|\\[\\\\]");
+    private static final Pattern CODE_OR_MARKUP = Pattern.compile(
+            "(`[^`]*`)|(?<![\\w-])(--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*)+(?!\\.?[\\w*]))|[*<|\\[\\\\]");
 
     private static final String NOTICE =
             "<!-- Generated from the help texts by CommandPagesTest. CONTRIBUTING.md explains how to update it. -->\n";
@@ -97,7 +97,9 @@ final class CommandPages {
                 .strip();
         return "\n" + level + " " + command.qualifiedName() + "\n\n```text\n" + synopsis + "\n```\n"
                 + paragraphs(command.usageMessage().description())
-                + (arguments.isEmpty() ? "" : "\n" + table("Argument or option", arguments.stream().map(CommandPages::row)))
+                + (arguments.isEmpty()
+                        ? ""
+                        : "\n" + table("Argument or option", arguments.stream().map(CommandPages::row)))
                 + paragraphs(command.usageMessage().footer());
     }
 
@@ -106,7 +108,8 @@ final class CommandPages {
         return Stream.of(lines)
                 .flatMap(line -> Stream.of(line.split("%n|\n")))
                 .filter(line -> !line.isBlank())
-                .map(line -> line.startsWith("  ") ? "\n```text\n" + line.strip() + "\n```\n" : "\n" + prose(line) + "\n")
+                .map(line ->
+                        line.startsWith("  ") ? "\n```text\n" + line.strip() + "\n```\n" : "\n" + prose(line) + "\n")
                 .collect(Collectors.joining())
                 .replace("```\n\n```text\n", "");
     }
@@ -123,7 +126,11 @@ final class CommandPages {
 
     private static String label(ArgSpec argument) {
         String label = argument.paramLabel();
-        return label.startsWith("<") ? label.replaceAll("[<>]", "").replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT) : label;
+        return label.startsWith("<")
+                ? label.replaceAll("[<>]", "")
+                        .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+                        .toUpperCase(Locale.ROOT)
+                : label;
     }
 
     private static String row(String name, String description) {
@@ -135,7 +142,10 @@ final class CommandPages {
     }
 
     private static String prose(String help) {
-        String text = help.replace("%n", " ").replace("%%", "%").replaceAll("\\s+", " ").strip();
+        String text = help.replace("%n", " ")
+                .replace("%%", "%")
+                .replaceAll("\\s+", " ")
+                .strip();
         return CODE_OR_MARKUP.matcher(text).replaceAll(found -> {
             if (found.group(1) != null) {
                 return "$1";

@@ -14,7 +14,8 @@ class CommandPagesTest {
 
     @Test
     void theReferenceOfCommandsIsWhatTheHelpTextsSay() throws IOException {
-        for (Map.Entry<String, String> page : CommandPages.of(AllCommands.root().getCommandSpec()).entrySet()) {
+        for (Map.Entry<String, String> page :
+                CommandPages.of(AllCommands.root().getCommandSpec()).entrySet()) {
             Path file = Path.of("../docs/reference", page.getKey());
             if (Boolean.getBoolean("regenerate")) {
                 Files.writeString(file, page.getValue());

@@ -28,7 +28,7 @@ class GuidesTest {
 
     GuidesTest() throws IOException {
         guides = Page.all(Path.of("..")).stream()
-                .filter(page -> page.file().startsWith("../docs") )
+                .filter(page -> page.file().startsWith("../docs"))
                 .map(GuideProgram::new)
                 .filter(guide -> !guide.blocks().isEmpty())
                 .toList();
@@ -68,19 +68,21 @@ class GuidesTest {
         String[] sections = run(runnable, directory).split("\f");
 
         assertThat(runnable).isNotEmpty();
-        assertAll(runnable.stream().map(guide -> () -> assertThat(Stream.of(sections)
-                        .filter(section -> section.startsWith(guide.packageName() + System.lineSeparator()))
-                        .flatMap(section -> section.lines().skip(1))
-                        .map(String::stripTrailing))
-                .as("the output of %s", guide.page().file())
-                .isEqualTo(guide.promised().toList())));
+        assertAll(runnable.stream()
+                .map(guide -> () -> assertThat(Stream.of(sections)
+                                .filter(section -> section.startsWith(guide.packageName() + System.lineSeparator()))
+                                .flatMap(section -> section.lines().skip(1))
+                                .map(String::stripTrailing))
+                        .as("the output of %s", guide.page().file())
+                        .isEqualTo(guide.promised().toList())));
     }
 
     @Test
     void quotedCodeIsInTheFileThatItNames() {
         for (GuideProgram guide : guides) {
             for (GuideProgram.Block block : guide.blocks()) {
-                block.origin().ifPresent(origin -> assertThat(Page.read(Path.of("..", origin)).text())
+                block.origin().ifPresent(origin -> assertThat(
+                                Page.read(Path.of("..", origin)).text())
                         .as("%s quotes %s", guide.page().file(), origin)
                         .contains(block.text().strip().split("\\s*[\n…]\\s*")));
             }

@@ -72,8 +72,9 @@ class JavadocTest {
                         .flatMap(type -> publicDeclarations(new TreePath(new TreePath(unit), type)))
                         .filter(path -> trees.getDocComment(path) == null)
                         .map(path -> trees.getSourcePositions().getStartPosition(unit, path.getLeaf()))
-                        .forEach(position -> missing.add(Path.of(unit.getSourceFile().getName()).getFileName() + ":"
-                                + unit.getLineMap().getLineNumber(position)));
+                        .forEach(position -> missing.add(
+                                Path.of(unit.getSourceFile().getName()).getFileName() + ":"
+                                        + unit.getLineMap().getLineNumber(position)));
             }
         }
         assertThat(missing).as("declarations without Javadoc").isEmpty();

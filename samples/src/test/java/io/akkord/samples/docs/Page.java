@@ -34,7 +34,9 @@ record Page(Path file, String text) {
 
     /** An author can restrict the tests to the files whose paths match {@code -Donly=REGEX}. */
     static boolean isSelected(Path file) {
-        return Pattern.compile(System.getProperty("only", "")).matcher(file.toString()).find();
+        return Pattern.compile(System.getProperty("only", ""))
+                .matcher(file.toString())
+                .find();
     }
 
     static Page read(Path file) {

@@ -40,10 +40,11 @@ class PagesTest {
         known.addAll(OF_OTHERS);
         check(page -> {
             // GuidesTest checks the names in Java code, which may also declare new ones.
-            Set<String> inExamples = new GuideProgram(page).blocks().stream()
-                    .flatMap(block -> all(WORD, block.text()))
-                    .collect(Collectors.toSet());
-            return page.code().flatMap(code -> all(NAME, code)).filter(name -> !known.contains(name) && !inExamples.contains(name));
+            Set<String> inExamples = new GuideProgram(page)
+                    .blocks().stream().flatMap(block -> all(WORD, block.text())).collect(Collectors.toSet());
+            return page.code()
+                    .flatMap(code -> all(NAME, code))
+                    .filter(name -> !known.contains(name) && !inExamples.contains(name));
         });
     }
 

@@ -46,7 +46,8 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
             fail(
                     first,
                     Outcome.NO_ANSWER,
-                    "it closes the connection during the TLS handshake. Start both with --certs or both without; otherwise it is shutting down, or is not an Akkord node");
+                    "it closes the connection during the TLS handshake. Start both with --certs or both"
+                            + " without; otherwise it is shutting down, or is not an Akkord node");
         } else {
             refusedByTls(e);
         }
@@ -64,7 +65,8 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
             fail(
                     Check.AUTHORITY,
                     Outcome.REFUSED,
-                    "its certificate was issued by another authority than ca.pem here. Copy ca.pem, node.pem and node-key.pem"
+                    "its certificate was issued by another authority than ca.pem here. Copy ca.pem,"
+                            + " node.pem and node-key.pem"
                             + " from the cluster, or sign with its authority: akkord certs --ca DIR");
         } else if (has(e, CertificateException.class)) {
             fail(
@@ -89,9 +91,7 @@ record HandshakeCheck(ProbeResult visit, boolean tls, Duration patience) {
     }
 
     private void fail(Check check, Outcome outcome, @Nullable String why) {
-        visit.note(
-                check.failed("the cluster at " + visit.coordinator() + " does not let this program in: " + why),
-                outcome);
+        visit.note(check.failed("the cluster at " + visit.coordinator() + " rejects this program: " + why), outcome);
     }
 
     private static boolean has(Throwable error, Class<? extends Throwable> cause) {

@@ -113,11 +113,9 @@ public final class IgnoredSettings {
     private void profileFiles() {
         WrittenSettings.entries(config, "akkord.profile").stream()
                 .filter(name -> name.endsWith(".conf"))
-                .forEach(
-                        name -> findings.add(
-                                Check.SETTINGS.warning(
-                                        "the profile " + name
-                                                + " has no effect here, because only nodes read files as profiles. Include it in the settings file")));
+                .forEach(name -> findings.add(Check.SETTINGS.warning(
+                        "the profile " + name + " has no effect here, because only nodes read files as profiles."
+                                + " Include it in the settings file")));
     }
 
     private void journal() {

@@ -55,7 +55,8 @@ public final class LocalEndpointCheck {
                 .filter(host -> !isOwn(host))
                 .findFirst()
                 .map(host -> Check.LISTEN.failed("the node cannot listen on " + host
-                        + ", which is not an address of this machine. Give --host or akkord.host one of " + addresses()));
+                        + ", which is not an address of this machine. Give --host or akkord.host one of "
+                        + addresses()));
     }
 
     private static boolean isOwn(String host) {

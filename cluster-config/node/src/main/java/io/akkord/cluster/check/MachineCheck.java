@@ -40,7 +40,8 @@ public final class MachineCheck {
             return check.ok(directory + (there.equals(directory) ? " can be written" : " can be created"));
         } catch (IOException e) {
             return check.failed("the directory " + directory + " of " + setting + " cannot be written ("
-                    + (Files.isDirectory(there) ? e : there + " is not a directory") + "); create it for this user, or set "
+                    + (Files.isDirectory(there) ? e : there + " is not a directory")
+                    + "); create it for this user, or set "
                     + setting + " to another directory");
         }
     }
@@ -128,8 +129,7 @@ public final class MachineCheck {
         if (most >= AMPLE_DESCRIPTORS) {
             return Check.FILE_DESCRIPTORS.ok(has);
         }
-        String text =
-                has + ". Allow at least " + AMPLE_DESCRIPTORS + ": ulimit -n, or LimitNOFILE in a systemd unit";
+        String text = has + ". Allow at least " + AMPLE_DESCRIPTORS + ": ulimit -n, or LimitNOFILE in a systemd unit";
         return most >= FEWEST_DESCRIPTORS ? Check.FILE_DESCRIPTORS.warning(text) : Check.FILE_DESCRIPTORS.failed(text);
     }
 

@@ -121,7 +121,9 @@ public final class SharedStore {
             return its.get().isIn(place(plan))
                     ? Check.SHARED_CHECKPOINTS.ok(visit.coordinator() + " has " + place(plan) + " too")
                     : Check.SHARED_CHECKPOINTS.failed(place(plan) + " is not the checkpoint store of the coordinator "
-                            + visit.coordinator() + ", so the nodes cannot exchange large results and uploaded code. Give all nodes the same akkord.storage.checkpoints, a shared directory or a"
+                            + visit.coordinator()
+                            + ", so the nodes cannot exchange large results and uploaded code. Give all"
+                            + " nodes the same akkord.storage.checkpoints, a shared directory or a"
                             + " bucket; on one machine the same --directory will do");
         } catch (IOException | CheckpointException e) {
             return Check.SHARED_CHECKPOINTS.warning("the marker of " + visit.coordinator() + " in " + place(plan)

@@ -145,7 +145,9 @@ public final class AkkordExtension implements Extension {
             running.close();
         });
         running.orphaned()
-                .thenRun(() -> LOG.error("no coordinator answers: terminate this actor system and start a new one, or use AkkordNode, which restarts automatically"));
+                .thenRun(() ->
+                        LOG.error("no coordinator answers: terminate this actor system and start a new one, or use"
+                                + " AkkordNode, which restarts automatically"));
         return running.access();
     }
 

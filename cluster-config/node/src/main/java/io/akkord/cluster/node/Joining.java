@@ -145,7 +145,8 @@ final class Joining {
         wasMember = true;
         obstacle = null;
         if (!plan.isAlone() && (plan.is(Role.WORKER) || plan.is(Role.COORDINATOR))) {
-            String meanwhile = plan.is(Role.WORKER) ? ". Until then, tasks whose results must be stored fail on this worker" : "";
+            String meanwhile =
+                    plan.is(Role.WORKER) ? ". Until then, tasks whose results must be stored fail on this worker" : "";
             store.compareWith(MembershipWatch.otherCoordinators(system), why -> Notice.give(why + meanwhile));
         }
     }

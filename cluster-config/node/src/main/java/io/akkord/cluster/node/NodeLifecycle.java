@@ -205,7 +205,8 @@ final class NodeLifecycle {
                     + " session stops its graphs and continues when the journal is free again";
         }
         return plan.is(Role.COORDINATOR) && plan.joinsOthers()
-                ? "this coordinator cannot reach most of the others, or they have removed it, so they take over its graphs. It"
+                ? "this coordinator cannot reach most of the others, or they have removed it, so they take"
+                        + " over its graphs. It"
                         + " stops, starts a new actor system, and joins them again as soon as they answer"
                 : "the node lost its cluster; it starts a new actor system and joins again";
     }
@@ -306,7 +307,9 @@ final class NodeLifecycle {
             AwakeClock.get(running.drain().toCompletableFuture(), patience);
         } catch (TimeoutException e) {
             LOG.warn(
-                    "the worker leaves after {} (akkord.worker.leave-timeout), although it still has running tasks or results that no other worker has copied; they are recomputed if needed",
+                    "the worker leaves after {} (akkord.worker.leave-timeout), although it still has"
+                            + " running tasks or results that no other worker has copied; they are recomputed if"
+                            + " needed",
                     Units.show(patience));
         } catch (ExecutionException e) {
             LOG.warn("the worker leaves immediately", e.getCause());

@@ -99,7 +99,8 @@ final class Preflight {
     private static void requireNoUser(NodePlan plan) {
         SettingsReader.tls(plan.config()).flatMap(files -> files.get().user()).ifPresent(user -> {
             throw new SettingsException("the certificate in akkord.tls.certificate is that of the user " + user
-                    + ", for commands and Akkord.connect(). A node needs a certificate that was created without --user");
+                    + ", for commands and Akkord.connect(). A node needs a certificate that was created"
+                    + " without --user");
         });
     }
 
@@ -155,7 +156,8 @@ final class Preflight {
                             + " would be kept by the LevelDB in Java, as there is no native one for "
                             + System.getProperty("os.arch")
                             + " or it is turned off: power loss could destroy acknowledged events. Keep the journal in"
-                            + " PostgreSQL (--profile postgresql), or accept the risk: akkord.journal.java-leveldb = accept");
+                            + " PostgreSQL (--profile postgresql), or accept the risk:"
+                            + " akkord.journal.java-leveldb = accept");
         }
         return nativeLibrary;
     }

@@ -101,15 +101,18 @@ final class UnfinishedGraphs {
         return "earlier programs left unfinished work in " + directory + ": " + named(graphs, more)
                 + ". A stream resumes when you start it again. A graph resumes when you submit it again under its name"
                 + " or call attach(name).await(), and attach(name).cancel(reason) discards it."
-                + " Set akkord.local.resume=on to resume everything, or akkord.local.resume=forget to discard everything";
+                + " Set akkord.local.resume=on to resume everything, or akkord.local.resume=forget to"
+                + " discard everything";
     }
 
     private static String named(List<GraphStatus> graphs, int more) {
         int unnamed = graphs.size() - Math.min(NAMED, graphs.size()) + more;
         return graphs.stream()
                         .limit(NAMED)
-                        .map(graph ->
-                                StandingGraphs.streamOf(graph.id().value()).map(stream -> "stream " + stream).orElse(graph.id() + " (" + graph.recorded() + " of " + graph.tasks() + " tasks are recorded)"))
+                        .map(graph -> StandingGraphs.streamOf(graph.id().value())
+                                .map(stream -> "stream " + stream)
+                                .orElse(graph.id() + " (" + graph.recorded() + " of " + graph.tasks()
+                                        + " tasks are recorded)"))
                         .collect(Collectors.joining(", "))
                 + (unnamed > 0 ? " and " + unnamed + " more" : "");
     }

@@ -72,9 +72,9 @@ public final class AccessSettings {
     private User user(String name) {
         String at = SettingTable.USERS.path() + "." + ConfigUtil.joinPath(name);
         if (!name.matches(Users.NAME)) {
-            throw new SettingsException(
-                    at + " (" + Origins.of(config, at)
-                            + ") is not a valid user name; allowed: at most 64 letters, digits and _ . @ -, a letter or digit first");
+            throw new SettingsException(at + " (" + Origins.of(config, at)
+                    + ") is not a valid user name; allowed: at most 64 letters, digits and _ . @ -,"
+                    + " a letter or digit first");
         }
         for (String key : checked.names(new Setting.Text(at, "{ right = ... } and further keys of " + KEYS))) {
             if (!KEYS.contains(key)) {

@@ -91,7 +91,8 @@ final class CheckedConfig {
         String value = text(setting);
         if (Redaction.isUrlWithCredentials(value)) {
             throw new SettingsException(setting.path() + " is " + shown(setting) + " (" + origin(setting)
-                    + "), but its URL must not contain a user or password; give credentials in the environment of each node");
+                    + "), but its URL must not contain a user or password; give credentials in the"
+                    + " environment of each node");
         }
         try {
             return StoreLocation.of(value);

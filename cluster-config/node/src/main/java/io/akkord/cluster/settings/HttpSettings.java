@@ -40,9 +40,9 @@ public record HttpSettings(InetSocketAddress address, Optional<Supplier<TlsMater
         }
         Optional<Supplier<TlsMaterial>> tls = SettingsReader.tls(config);
         if (tls.isEmpty() && !address.getAddress().isLoopbackAddress()) {
-            throw new SettingsException(
-                    given + ", which other machines can reach, and TLS is off: everybody could read"
-                            + " what runs here. Use 127.0.0.1, or create certificates with \"akkord certs\" and start with --certs");
+            throw new SettingsException(given + ", which other machines can reach, and TLS is off: everybody could read"
+                    + " what runs here. Use 127.0.0.1, or create certificates with \"akkord certs\""
+                    + " and start with --certs");
         }
         return Optional.of(new HttpSettings(address, tls));
     }

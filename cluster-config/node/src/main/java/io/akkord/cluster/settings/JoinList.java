@@ -26,7 +26,8 @@ final class JoinList {
         }
         if (coordinators == 2) {
             throw new SettingsException(
-                    "akkord.discovery.coordinators is 2, so the failure of one coordinator would stop both. Start one, or three");
+                    "akkord.discovery.coordinators is 2, so the failure of one coordinator would stop"
+                            + " both. Start one, or three");
         }
         return join;
     }
@@ -52,7 +53,8 @@ final class JoinList {
         if (others.size() == 1) {
             throw new SettingsException(said + ", which with " + self
                     + " makes two coordinators. Two are less available than one: neither can tell"
-                    + " whether the other died or the network is partitioned, so the failure of one stops both. Start one, or"
+                    + " whether the other died or the network is partitioned, so the failure of one stops"
+                    + " both. Start one, or"
                     + " three, and give each the same akkord.join with all of them");
         }
         if (!join.isEmpty() && self.port() != 0 && !join.contains(self)) {

@@ -18,7 +18,8 @@ final class MisplacedKeys {
         for (Map.Entry<String, ConfigValue> entry : others.entrySet()) {
             String path = entry.getKey();
             if (path.regionMatches(true, 0, PREFIX, 0, PREFIX.length()) && !path.startsWith(PREFIX)) {
-                throw new SettingsException(path + " (" + Origins.of(entry.getValue()) + ") is not a setting. Keys are case-sensitive; write akkord");
+                throw new SettingsException(path + " (" + Origins.of(entry.getValue())
+                        + ") is not a setting. Keys are case-sensitive; write akkord");
             }
         }
     }

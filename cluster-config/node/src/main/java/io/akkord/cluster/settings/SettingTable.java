@@ -107,8 +107,8 @@ public final class SettingTable {
     static final Text DATABASE_URL = new Text("akkord.journal.postgresql.url", "jdbc:postgresql://host:port/database");
     static final Text DATABASE_USER = new Text("akkord.journal.postgresql.user", "a string");
     static final Secret DATABASE_PASSWORD = new Secret("akkord.journal.postgresql.password");
-    static final Text DATABASE_SCHEMA =
-            new Text("akkord.journal.postgresql.schema", "lower-case letters, digits and _, starting with a letter or _");
+    static final Text DATABASE_SCHEMA = new Text(
+            "akkord.journal.postgresql.schema", "lower-case letters, digits and _, starting with a letter or _");
     static final Count DATABASE_CONNECTIONS = count("journal.postgresql.connections", 2, 200);
     static final Time DATABASE_CONNECTION_TIMEOUT =
             time("journal.postgresql.connection-timeout", Duration.ofSeconds(1), Duration.ofMinutes(1));

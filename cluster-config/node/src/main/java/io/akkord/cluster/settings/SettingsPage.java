@@ -171,8 +171,8 @@ public final class SettingsPage {
 
     private static String entry(Row row) {
         String defaultValue = row.defaultValue().isEmpty() ? "\"\"" : row.defaultValue();
-        return description(row.key(), row.meaning())
-                + "\n- Default: `" + defaultValue + "`\n- Allowed values: " + row.allowed() + "\n";
+        return description(row.key(), row.meaning()) + "\n- Default: `" + defaultValue + "`\n- Allowed values: "
+                + row.allowed() + "\n";
     }
 
     /** The advice on tuning gets a paragraph of its own. */
@@ -198,7 +198,8 @@ public final class SettingsPage {
         Map<String, List<Setting>> sections = new LinkedHashMap<>();
         for (Setting setting : SettingTable.ALL) {
             String[] names = setting.path().split("\\.");
-            sections.computeIfAbsent(HEADINGS.containsKey(names[1]) ? names[1] : "", name -> new java.util.ArrayList<>())
+            sections.computeIfAbsent(
+                            HEADINGS.containsKey(names[1]) ? names[1] : "", name -> new java.util.ArrayList<>())
                     .add(setting);
         }
         return sections;

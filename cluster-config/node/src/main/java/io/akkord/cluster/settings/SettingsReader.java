@@ -221,7 +221,8 @@ public final class SettingsReader {
             return;
         }
         String open = TRANSPORT + " is " + transport + " (" + Origins.of(config, TRANSPORT)
-                + "), which does not authenticate connections; leave it to Akkord, with include \"akkord/client.conf\" or another"
+                + "), which does not authenticate connections; leave it to Akkord, with include"
+                + " \"akkord/client.conf\" or another"
                 + " profile in the configuration of your own actor system";
         if (tls) {
             throw new SettingsException("akkord.tls.enabled is on, but " + open);

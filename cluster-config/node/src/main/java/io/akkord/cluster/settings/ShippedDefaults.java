@@ -33,7 +33,9 @@ final class ShippedDefaults {
             if (!reference.hasPathOrNull(part) && !(ClientArtifact.IS_ALONE && OF_NODES.contains(part))) {
                 throw new SettingsException(
                         "the defaults of " + part + " are not on the class path. Probably this program's"
-                                + " jar was merged from other jars and kept only one reference.conf: it needs all of them, concatenated. The shade plugin does that with an AppendingTransformer for reference.conf");
+                                + " jar was merged from other jars and kept only one reference.conf: it"
+                                + " needs all of them, concatenated. The shade plugin does that with an"
+                                + " AppendingTransformer for reference.conf");
             }
         }
     }

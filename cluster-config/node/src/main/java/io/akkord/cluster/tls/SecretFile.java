@@ -40,11 +40,10 @@ public final class SecretFile {
                 return read();
             }
         } catch (IOException e) {
-            throw new SettingsException(
-                    "the cluster's shared secret can be neither read from "
-                            + path + " nor created there (" + e
-                            + "). Name another file, or a copy of the cluster's: --secret-file FILE, or"
-                            + " AKKORD_SECRET_FILE=FILE");
+            throw new SettingsException("the cluster's shared secret can be neither read from "
+                    + path + " nor created there (" + e
+                    + "). Name another file, or a copy of the cluster's: --secret-file FILE, or"
+                    + " AKKORD_SECRET_FILE=FILE");
         }
     }
 

@@ -67,8 +67,8 @@ public final class Tokens {
         String make = "; an operator can create one with: akkord token NAME --out FILE";
         try {
             return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-                    .orElseThrow(() -> new SettingsException(
-                            "there is no token in " + file + ", which must contain one line NAME:DIGITS in UTF-8" + make));
+                    .orElseThrow(() -> new SettingsException("there is no token in " + file
+                            + ", which must contain one line NAME:DIGITS in UTF-8" + make));
         } catch (IOException e) {
             throw new SettingsException("the token file " + file + " cannot be read (" + e + ")" + make);
         }

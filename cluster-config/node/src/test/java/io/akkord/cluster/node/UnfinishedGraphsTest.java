@@ -129,7 +129,7 @@ class UnfinishedGraphsTest {
                     .isEqualTo("PAUSED");
 
             assertThat(other.compute(Task.literal(3))).isEqualTo(3);
-            assertThat(status(other).message().orElseThrow()).contains("goes on when it is submitted again");
+            assertThat(status(other).message().orElseThrow()).contains("resumes when it is submitted again");
             assertThat(RUNS).hasValue(before);
             assertThat(other.compute("report", work())).isEqualTo(11);
         }

@@ -22,7 +22,8 @@ class SettingsPageTest {
     @Test
     void theDocumentationIsWhatTheReferenceSays() throws IOException {
         assertThat(Files.readString(Path.of("../../docs/reference/settings.md")))
-                .as("docs/reference/settings.md is out of date; run: ./akkord settings --markdown > docs/reference/settings.md")
+                .as("docs/reference/settings.md is out of date; run: ./akkord settings --markdown >"
+                        + " docs/reference/settings.md")
                 .isEqualTo(SettingsPage.markdown(reference()));
     }
 

@@ -191,7 +191,9 @@ class SettingsReaderTest {
     void twoCoordinatorsAreRefusedWithTheReason() {
         String settings =
                 "akkord { profile = [coordinator, postgresql], port = 1, join = \"127.0.0.1:1, 127.0.0.1:2\" }";
-        refused(settings).hasMessageContaining("two coordinators").hasMessageContaining("the failure of one stops both");
+        refused(settings)
+                .hasMessageContaining("two coordinators")
+                .hasMessageContaining("the failure of one stops both");
         refused("akkord { profile = [coordinator, postgresql], port = 1, join = \"127.0.0.1:2\" }")
                 .hasMessageContaining("two coordinators");
     }

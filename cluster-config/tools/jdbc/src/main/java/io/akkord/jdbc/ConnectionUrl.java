@@ -87,8 +87,7 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
         try {
             return SqlScript.statements(Files.readString(Path.of(init.get())).replaceFirst("^\\uFEFF", ""));
         } catch (IOException e) {
-            throw new IOException(
-                    "the init script " + init.get() + " cannot be read; specify a SQL file in UTF-8", e);
+            throw new IOException("the init script " + init.get() + " cannot be read; specify a SQL file in UTF-8", e);
         }
     }
 }

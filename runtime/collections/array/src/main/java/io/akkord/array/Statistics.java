@@ -53,7 +53,8 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     default Chunked topk(int k, int axis) {
         long length = node().chunks().length(along(axis));
         if (k == 0 || Math.abs((long) k) > length) {
-            throw new IllegalArgumentException("cannot compute topk of " + k + " along axis " + axis + " of size " + length);
+            throw new IllegalArgumentException(
+                    "cannot compute topk of " + k + " along axis " + axis + " of size " + length);
         }
         return Chunked.of(OrderStatistics.top(node(), Math.abs(k), along(axis), k > 0));
     }

@@ -159,7 +159,8 @@ class ForeignFilesTest {
     @Test
     void aFileThatIsNoArchiveIsRefusedByName() throws IOException {
         Path file = Files.writeString(directory.resolve("other.npz"), "something else");
-        assertThatThrownBy(() -> NumpyFiles.openArchive(file, "x")).hasMessageContaining("other.npz is not an .npz file");
+        assertThatThrownBy(() -> NumpyFiles.openArchive(file, "x"))
+                .hasMessageContaining("other.npz is not an .npz file");
     }
 
     @Test

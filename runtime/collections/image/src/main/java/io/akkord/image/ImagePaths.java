@@ -50,8 +50,8 @@ record ImagePaths(List<String> images, List<String> leftOut) {
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
-        throw new ImageException(
-                "there is no file or directory " + text + " on this machine; specify an existing path, or a glob such as photos/**/*.jpg");
+        throw new ImageException("there is no file or directory " + text
+                + " on this machine; specify an existing path, or a glob such as photos/**/*.jpg");
     }
 
     /** Not by {@link Storage#list}, which hides names such as a camera's {@code _DSC0001.JPG}. */

@@ -82,9 +82,8 @@ public final class LargeImages {
             StepRadius.requireLocal(step);
             if (StepRadius.makesGrey(step) && next.rank() == CHANNELS) {
                 if (pending.stream().anyMatch(before -> before instanceof ImageStep.Convert)) {
-                    throw new IllegalArgumentException(
-                            "after " + pending + " the channels are no longer RGB, so " + step
-                                    + " cannot convert them to grayscale; select one channel of the array instead");
+                    throw new IllegalArgumentException("after " + pending + " the channels are no longer RGB, so "
+                            + step + " cannot convert them to grayscale; select one channel of the array instead");
                 }
                 next = grey(run(next, pending));
                 pending.clear();

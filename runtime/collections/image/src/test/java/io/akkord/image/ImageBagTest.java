@@ -132,7 +132,8 @@ class ImageBagTest {
         assertThatThrownBy(() -> Images.files(folder.toString()))
                 .isInstanceOf(ImageException.class)
                 .hasMessageContaining("there is no image in");
-        assertThatThrownBy(() -> Images.files(folder + "/nowhere")).hasMessageContaining("there is no file or directory");
+        assertThatThrownBy(() -> Images.files(folder + "/nowhere"))
+                .hasMessageContaining("there is no file or directory");
     }
 
     @Test

@@ -36,8 +36,8 @@ final class ModelFile {
         if (file.name().endsWith(".onnx")) {
             return OnnxModel.of(ModelFolder.bytesOf(storage, file));
         }
-        throw new LearnException(
-                file.name() + " is not a model; specify a saved model's directory, an .onnx file, or a LightGBM text file");
+        throw new LearnException(file.name()
+                + " is not a model; specify a saved model's directory, an .onnx file, or a LightGBM text file");
     }
 
     private static boolean isNamedAsPickle(String name) {

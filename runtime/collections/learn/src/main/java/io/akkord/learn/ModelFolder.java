@@ -87,7 +87,8 @@ final class ModelFolder {
         for (String name : storage.names(url)) {
             if (!own.contains(OutputFolder.untagged(name)) && !name.startsWith("._SUCCESS.")) {
                 throw new LearnException(url + " holds " + name
-                        + ", which is not part of its model and would be lost; move it away, or save to another directory");
+                        + ", which is not part of its model and would be lost; move it away, or save to"
+                        + " another directory");
             }
         }
     }

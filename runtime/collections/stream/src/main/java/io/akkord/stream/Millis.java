@@ -15,8 +15,8 @@ final class Millis {
         if (length.compareTo(Duration.ofMillis(least)) < 0
                 || length.compareTo(LONGEST) > 0
                 || length.toNanosPart() % 1_000_000 != 0) {
-            throw new IllegalArgumentException(
-                    what + " must be a whole number of milliseconds between " + least + " ms and 100 years, but is " + show(length));
+            throw new IllegalArgumentException(what + " must be a whole number of milliseconds between " + least
+                    + " ms and 100 years, but is " + show(length));
         }
         return length.toMillis();
     }

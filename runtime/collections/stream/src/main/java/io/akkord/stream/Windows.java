@@ -42,7 +42,9 @@ public final class Windows {
     public static Windows sliding(Duration size, Duration every) {
         Windows windows = new Windows(Millis.of("the size", size, 1), Millis.of("the slide", every, 1));
         if (windows.slideMillis > windows.sizeMillis || windows.sizeMillis / windows.slideMillis > MOST_OVERLAPPING) {
-            throw new IllegalArgumentException("the slide must be between a thousandth of the window size and the full size of " + Millis.show(size) + ", but is " + Millis.show(every));
+            throw new IllegalArgumentException(
+                    "the slide must be between a thousandth of the window size and the full size of "
+                            + Millis.show(size) + ", but is " + Millis.show(every));
         }
         return windows;
     }

@@ -108,7 +108,8 @@ class SameRecordsTest extends StreamFixture {
     /** Each is named by the words that all errors must have. */
     static Stream<Named<Saving>> causes() {
         return Stream.of(
-                Named.of("probably not western", text -> text.replace("Köln", "Łódź").getBytes("windows-1250")),
+                Named.of("probably not western", text -> text.replace("Köln", "Łódź")
+                        .getBytes("windows-1250")),
                 Named.of("a tar archive", text -> compressed(Compression.GZIP, tarred(text))),
                 Named.of("an Excel workbook", text -> zipped("[Content_Types].xml", text)),
                 Named.of("truncated", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),

@@ -265,8 +265,8 @@ public final class Expr {
     private BoundSql requireCall() {
         if (form != Form.CALL) {
             throw new TableException(
-                    name
-                            + " is not a single function call; filter, over and pivot require one, such as sum(\"x\") or call(\"mode\", col(\"x\"))");
+                    name + " is not a single function call; filter, over and pivot require one, such as"
+                            + " sum(\"x\") or call(\"mode\", col(\"x\"))");
         }
         return sql;
     }

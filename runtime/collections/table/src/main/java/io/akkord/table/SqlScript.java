@@ -43,7 +43,8 @@ public final class SqlScript {
     static String single(String text) {
         List<String> statements = statements(text);
         if (statements.size() != 1) {
-            throw new TableException("the text has " + statements.size() + " statements, but exactly one is required: " + text);
+            throw new TableException(
+                    "the text has " + statements.size() + " statements, but exactly one is required: " + text);
         }
         return statements.get(0);
     }

@@ -122,7 +122,8 @@ public final class TableWriter {
                 .map(key -> names.get(Names.require(key, names, "the table")))
                 .toList();
         if (spelled.size() == names.size()) {
-            throw new TableException("no column is left for the files after partitioning by " + keys + "; partition by fewer columns");
+            throw new TableException(
+                    "no column is left for the files after partitioning by " + keys + "; partition by fewer columns");
         }
         PartSink sink = new PartSink(
                 table.runner
@@ -182,8 +183,8 @@ public final class TableWriter {
     private long write(OutputFormat format, boolean isJsonArray, CsvOutput.Target target, OutputStream out)
             throws IOException {
         if (!keys.isEmpty()) {
-            throw new TableException(
-                    "one file cannot be partitioned by " + keys + "; write a directory, for example with parquet(folder)");
+            throw new TableException("one file cannot be partitioned by " + keys
+                    + "; write a directory, for example with parquet(folder)");
         }
         Query query = plan(format);
         List<Task<FilePiece>> pieces = query.adapts() ? List.of() : query.partitions(new FilePiece.Writer(format));

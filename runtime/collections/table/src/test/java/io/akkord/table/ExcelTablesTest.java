@@ -133,7 +133,8 @@ class ExcelTablesTest extends WithTables {
         assertThat(lines(tables.excel(file, EXCEL.types(Map.of("n", "DECIMAL(4,2)")))))
                 .containsExactly("1.50", "2.00");
         assertRefused(
-                () -> tables.excel(file, EXCEL.types(Map.of("n", "BIGINT"))).rows(), "'1.5' in cell A2 is not a valid BIGINT");
+                () -> tables.excel(file, EXCEL.types(Map.of("n", "BIGINT"))).rows(),
+                "'1.5' in cell A2 is not a valid BIGINT");
     }
 
     @Test

@@ -78,8 +78,8 @@ class PartitionKeysTest extends WithTables {
         assertThat(table.guesses())
                 .filteredOn(guess -> guess.contains("hive_types"))
                 .containsExactly(
-                        "partition key 'state' is text because of values such as '01'; else set hive_types",
-                        "partition key 'month' is BIGINT because of values such as '01'; else set hive_types");
+                        "partition key 'state' is text because of values such as '01'; to override, set hive_types",
+                        "partition key 'month' is BIGINT because of values such as '01'; to override, set hive_types");
         CsvOptions options =
                 CsvOptions.defaults().hiveTypes(Map.of("STATE", "int")).hiveTypesAutocast(false);
         assertThat(lines(tables.csv(folder.toString(), options))).containsExactly("1 1 01 Ulm", "1 36 10 Rome");

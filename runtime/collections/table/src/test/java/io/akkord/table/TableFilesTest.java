@@ -73,7 +73,7 @@ class TableFilesTest extends WithTables {
         Files.writeString(folder.resolve("a.csv"), "k;n\na;1,5\n");
 
         assertThat(tables.csv(folder.toString()).guesses())
-                .contains("cells are separated by ';'; else set delim")
+                .contains("cells are separated by ';'; to override, set delim")
                 .anyMatch(guess -> guess.contains("decimal comma"));
     }
 }

@@ -43,7 +43,8 @@ public final class GraphListing implements GraphPage.Source {
             }
             String[] parts = cursor.replaceFirst("^\\p{XDigit}+:", "").split(" ", 2);
             if (parts.length < 2 || !parts[0].matches("-?\\d{1,18}")) {
-                throw new IllegalArgumentException("this cursor was not returned by a search; start with the first page");
+                throw new IllegalArgumentException(
+                        "this cursor was not returned by a search; start with the first page");
             }
             return new Place(Long.parseLong(parts[0]), parts[1]);
         }

@@ -44,8 +44,8 @@ public record GraphPage(List<ListedGraph> graphs, int total, Map<String, Integer
     public List<ListedGraph> requireComplete() {
         if (unanswered > 0) {
             throw new ClusterUnavailableException(
-                    unanswered
-                            + " of the graphs did not answer, so the search may have missed some; ask again, and then check the logs of the coordinators");
+                    unanswered + " of the graphs did not answer, so the search may have missed some; ask again,"
+                            + " and then check the logs of the coordinators");
         }
         return graphs;
     }

@@ -49,13 +49,13 @@ public final class LimitOrder {
         for (String outer : held(graph.options(waiter))) {
             for (String inner : held(awaited)) {
                 if (leadsTo(inner, outer, new HashSet<>())) {
-                    return Optional.of(
-                            "it needs limit \"" + inner + "\", and task " + graph.key(waiter)
-                                    + " waits for it while it holds "
-                                    + (inner.equals(outer)
-                                            ? "that limit"
-                                            : "\"" + outer + "\", which other tasks acquire in the opposite order")
-                                    + "; return the task from flatMap instead of waiting for it, or remove the limit from one of the tasks");
+                    return Optional.of("it needs limit \"" + inner + "\", and task " + graph.key(waiter)
+                            + " waits for it while it holds "
+                            + (inner.equals(outer)
+                                    ? "that limit"
+                                    : "\"" + outer + "\", which other tasks acquire in the opposite order")
+                            + "; return the task from flatMap instead of waiting for it, or remove"
+                            + " the limit from one of the tasks");
                 }
                 within.computeIfAbsent(outer, name -> new TreeSet<>()).add(inner);
             }

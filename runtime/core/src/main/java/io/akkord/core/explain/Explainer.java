@@ -224,9 +224,9 @@ public final class Explainer implements EventSink {
     private List<String> notes(List<Input> inputs) {
         List<String> all = new ArrayList<>(notes);
         if (begin > 0) {
-            all.add(
-                    "the journal begins at event " + begin
-                            + ": earlier events were deleted (akkord.journal.keep-events) and are not part of this explanation");
+            all.add("the journal begins at event " + begin
+                    + ": earlier events were deleted (akkord.journal.keep-events) and are not part"
+                    + " of this explanation");
         }
         if (attempts.count() > 0 && past.waits().awaits(task)) {
             all.add("before it was dispatched it waited " + past.waits().describe(task));
@@ -240,8 +240,8 @@ public final class Explainer implements EventSink {
         boolean unknown = attempts.shown().stream()
                 .anyMatch(attempt -> attempt.candidates().isEmpty());
         if (unknown && begin == 0) {
-            all.add(
-                    "the journal does not record which workers were available when the task was dispatched: an older Akkord wrote it");
+            all.add("the journal does not record which workers were available when the task was"
+                    + " dispatched: an older Akkord wrote it");
         }
         if (timeline.ran(task) && inputs.stream().anyMatch(input -> input.endMicros() > timeline.start(task))) {
             all.add("an input ended after the task began: the clocks of its workers differ");

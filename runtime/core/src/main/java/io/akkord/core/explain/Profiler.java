@@ -160,12 +160,12 @@ public final class Profiler implements EventSink {
         state.pause().ifPresent(notes::add);
         RetryReport.message(state).ifPresent(notes::add);
         if (!isWhole && state.isSubmitted()) {
-            notes.add(
-                    "the oldest events were deleted (akkord.journal.keep-events): the metrics cover only the remaining events");
+            notes.add("the oldest events were deleted (akkord.journal.keep-events): the metrics cover only"
+                    + " the remaining events");
         }
         if (!state.isEnded()) {
-            notes.add(
-                    "the graph has not ended: the metrics are as of its last event, and tasks that were still running count as idle time");
+            notes.add("the graph has not ended: the metrics are as of its last event, and tasks that were"
+                    + " still running count as idle time");
         }
         if (state.counts().attemptsLost() + state.counts().recomputed() > 0) {
             notes.add(state.counts().attemptsLost() + " attempts were lost and "

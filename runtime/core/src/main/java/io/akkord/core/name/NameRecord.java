@@ -146,8 +146,11 @@ public record NameRecord(
         try {
             return content.matches(SubmissionHash.of(SegmentCodec.decode(segment)))
                     ? Optional.empty()
-                    : Optional.of("the name is already used by a different graph, which ended at " + Instant.ofEpochMilli(endedMillis)
-                            + "; its history was pruned, so the difference cannot be shown. A name identifies the first graph that was submitted under it; choose another name, or delete the graph " + status.id());
+                    : Optional.of("the name is already used by a different graph, which ended at "
+                            + Instant.ofEpochMilli(endedMillis)
+                            + "; its history was pruned, so the difference cannot be shown. A name"
+                            + " identifies the first graph that was submitted under it; choose another name,"
+                            + " or delete the graph " + status.id());
         } catch (IllegalArgumentException malformed) {
             return Optional.of("the graph is malformed: " + malformed.getMessage());
         }

@@ -19,7 +19,8 @@ public final class CleanUpTable {
 
     /** Why a retry is refused. */
     public static final String CLEANED_UP =
-            "a part that would have to run again was cancelled and has been cleaned up; submit the work again under another name";
+            "a part that would have to run again was cancelled and has been cleaned up; submit the work"
+                    + " again under another name";
 
     private static final int HAS_REASON = 1;
     private static final int HAS_CANCELLED_TASKS = 2;

@@ -100,7 +100,8 @@ final class Submission {
         }
         if (state.hasLostEvents()) {
             return new SubmissionReply.Refused(
-                    LOST_END + " and the effects of the lost tasks could be mistaken for those of new tasks: the graph finishes its existing tasks and accepts no further tasks; open a new graph");
+                    LOST_END + " and the effects of the lost tasks could be mistaken for those of new tasks: the"
+                            + " graph finishes its existing tasks and accepts no further tasks; open a new graph");
         }
         if (isEarly(sequence)) {
             return new SubmissionReply.Refused("extension " + sequence + " came before extension "
@@ -172,8 +173,9 @@ final class Submission {
 
     void endAsRenumbered(long wallMillis) {
         cancel(
-                LOST_END
-                        + " while the graph could still grow: the effects of the lost tasks could be mistaken for those of other tasks. Check the effects of the graph, and submit it again under another name",
+                LOST_END + " while the graph could still grow: the effects of the lost tasks could be"
+                        + " mistaken for those of other tasks. Check the effects of the graph, and submit it"
+                        + " again under another name",
                 wallMillis);
     }
 

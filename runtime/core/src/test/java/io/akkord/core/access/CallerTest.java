@@ -98,8 +98,8 @@ class CallerTest {
         assertThat(caller("bob")
                         .refusal(Action.CANCEL, graph(1, Optional.of("ada")))
                         .orElseThrow())
-                .startsWith(
-                        "bob may not cancel nightly, which belongs to ada: that needs the role operator, and bob has submitter");
+                .startsWith("bob may not cancel nightly, which belongs to ada: that needs the role operator,"
+                        + " and bob has submitter");
         assertThat(caller("bob").refusal(Action.CANCEL, graph(1, Optional.empty())))
                 .isPresent();
         assertThat(caller("bob").refusal(Action.SUBMIT, graph(0, Optional.empty())))

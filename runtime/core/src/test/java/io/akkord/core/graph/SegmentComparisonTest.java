@@ -71,7 +71,8 @@ class SegmentComparisonTest {
                 .contains("task Sums.twice#1 calls Sums.twice, not Sums.next");
         assertThat(refusal(segment(plan(LOAD, 1, "a", NEXT, 3))).orElseThrow())
                 .contains("task Sums.next#1 has different options");
-        assertThat(refusal(segment(KNOWN.map(NEXT))).orElseThrow()).contains("task Sums.next#3 is only in the new graph");
+        assertThat(refusal(segment(KNOWN.map(NEXT))).orElseThrow())
+                .contains("task Sums.next#3 is only in the new graph");
         assertThat(refusal(segment(Task.call(LOAD, 1L).withKey("a"))).orElseThrow())
                 .contains("task Sums.next#1 is only in the existing graph");
     }

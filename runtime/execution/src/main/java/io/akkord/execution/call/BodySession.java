@@ -126,8 +126,9 @@ public final class BodySession implements Session, RuntimeSession {
             return new OtherGraphHandle<>(actions, child, this::outer, () -> outputs, shape);
         }
         if (!options.equals(GraphOptions.DEFAULT)) {
-            throw new GraphRejectedException("unnamed work that a task submits joins the task's own graph and cannot have "
-                    + options + "; give it a name with withId");
+            throw new GraphRejectedException(
+                    "unnamed work that a task submits joins the task's own graph and cannot have " + options
+                            + "; give it a name with withId");
         }
         return new SubmissionHandle<>(caller, this::outer, graph, shape);
     }
@@ -142,7 +143,8 @@ public final class BodySession implements Session, RuntimeSession {
     @Override
     public OpenGraph open(GraphOptions options) {
         throw new GraphRejectedException(
-                "a task cannot open a graph, because it would occupy its slot while it waits for the futures; use submit(task), which adds to the task's own graph");
+                "a task cannot open a graph, because it would occupy its slot while it waits for the"
+                        + " futures; use submit(task), which adds to the task's own graph");
     }
 
     @Override

@@ -76,8 +76,9 @@ final class Caller {
         try {
             return answer(call("", wanted), limit);
         } catch (TaskCancelledException late) {
-            throw new WaitTimeoutException(
-                    "the tasks had no result within " + DurationText.of(limit) + " and are cancelled, also for later attempts; increase the timeout, or submit them so that they continue without their caller");
+            throw new WaitTimeoutException("the tasks had no result within " + DurationText.of(limit)
+                    + " and are cancelled, also for later attempts; increase the timeout, or submit them so"
+                    + " that they continue without their caller");
         }
     }
 
@@ -144,7 +145,8 @@ final class Caller {
     void requireRunning() {
         if (!owner.equals(Thread.currentThread()) || ended) {
             throw new IllegalStateException(
-                    "Session.current() can be used only on the thread of its task while that task is running; to run several tasks concurrently, pass them to compute as a list");
+                    "Session.current() can be used only on the thread of its task while that task is"
+                            + " running; to run several tasks concurrently, pass them to compute as a list");
         }
         if (owner.isInterrupted()) {
             throw new AkkordException("interrupted while waiting for a result", new InterruptedException());

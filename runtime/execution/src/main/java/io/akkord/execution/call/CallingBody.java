@@ -221,7 +221,9 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private static AkkordException tooMany() {
         return new AkkordException(
-                "the worker has no thread left for a task that waits, and this task cannot be replayed later, because it is not pure; return the tasks from flatMap instead of waiting for them, or raise akkord.worker.waiting-limit");
+                "the worker has no thread left for a task that waits, and this task cannot be replayed"
+                        + " later, because it is not pure; return the tasks from flatMap instead of waiting for"
+                        + " them, or raise akkord.worker.waiting-limit");
     }
 
     private Unwinding unwind(Exception end) {

@@ -5,10 +5,6 @@ public final class Unwinding extends Error {
     private static final long serialVersionUID = 1L;
 
     public Unwinding() {
-        super(
-                "the task stops here because it will be replayed later or is no longer needed",
-                null,
-                false,
-                false);
+        super("the task stops here because it will be replayed later or is no longer needed", null, false, false);
     }
 }

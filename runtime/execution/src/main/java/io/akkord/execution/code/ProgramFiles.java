@@ -45,8 +45,8 @@ public final class ProgramFiles {
         ProgramFiles files = new ProgramFiles();
         files.addLoader(origin.loader(), origin.fromSource());
         if (files.jars.size() > MOST_JARS) {
-            throw new IOException(
-                    "it has " + files.jars.size() + " jars, and at most " + MOST_JARS + " can be sent; merge some of them");
+            throw new IOException("it has " + files.jars.size() + " jars, and at most " + MOST_JARS
+                    + " can be sent; merge some of them");
         }
         files.jars.add(list(files.jars.stream()));
         return List.copyOf(files.jars);

@@ -56,9 +56,9 @@ public final class ShellCode {
     /** @throws OperationRefusedException if the graph needs more by now than was packed, or the shell has changed some of it */
     public void requirePacked() {
         reach().beyond(sent).ifPresent(what -> {
-            throw new OperationRefusedException(
-                    "this open graph lacks " + what
-                            + ": it keeps the shell definitions that its first tasks needed. Open another graph, and pass changing values as arguments");
+            throw new OperationRefusedException("this open graph lacks " + what
+                    + ": it keeps the shell definitions that its first tasks needed. Open another"
+                    + " graph, and pass changing values as arguments");
         });
     }
 
@@ -70,7 +70,8 @@ public final class ShellCode {
             }
             reach.addTypesOf(declarations);
         } catch (IOException e) {
-            throw new OperationRefusedException("the code written in this shell cannot be sent to workers: " + e.getMessage());
+            throw new OperationRefusedException(
+                    "the code written in this shell cannot be sent to workers: " + e.getMessage());
         }
         return reach;
     }

@@ -177,7 +177,8 @@ public final class CoordinationClient {
                 ? new AkkordException("interrupted while waiting for an answer", new InterruptedException())
                 : new ClusterUnavailableException("no coordinator answered within "
                         + BEAT.multipliedBy(BEATS_OF_PATIENCE).toSeconds()
-                        + " s, and the change may or may not have been applied; check that a coordinator is running and can write its journal");
+                        + " s, and the change may or may not have been applied; check that a coordinator is"
+                        + " running and can write its journal");
     }
 
     private void requireService() {

@@ -28,8 +28,8 @@ record NamedLock(CoordinationClient client, String name) implements FencedLock {
         Ticket ticket = client.answered(Ask.lock(name), wait);
         Answer grant = Objects.requireNonNull(ticket.answer());
         if (!grant.done()) {
-            throw new WaitTimeoutException(
-                    "lock \"" + name + "\" was not free within " + DurationText.of(wait) + ", and nothing was done; increase the timeout");
+            throw new WaitTimeoutException("lock \"" + name + "\" was not free within " + DurationText.of(wait)
+                    + ", and nothing was done; increase the timeout");
         }
 
         Fence fence = new Fence(name, grant.number());

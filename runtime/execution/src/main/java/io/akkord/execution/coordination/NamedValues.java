@@ -25,8 +25,9 @@ record NamedValues<T>(CoordinationClient client, ValueCodec codec, String name, 
     Ask ask(Ask.Kind kind, T value) {
         byte[] bytes = codec.encode(Objects.requireNonNull(value, () -> "the value for " + name + " is null"), name);
         if (bytes.length > Ask.MOST_BYTES) {
-            throw new IllegalArgumentException("the value for " + name + " has " + bytes.length
-                    + " bytes, but the limit is " + Ask.MOST_BYTES + "; make it the result of a task, and share its name");
+            throw new IllegalArgumentException(
+                    "the value for " + name + " has " + bytes.length + " bytes, but the limit is " + Ask.MOST_BYTES
+                            + "; make it the result of a task, and share its name");
         }
         return ask(kind).with(bytes);
     }
@@ -39,7 +40,8 @@ record NamedValues<T>(CoordinationClient client, ValueCodec codec, String name, 
                     + ": all variables, events and queues together hold at most " + StoredValues.MOST_VALUES
                     + " values and " + StoredValues.MOST_MEBIBYTES + " MiB; clear or take some");
             case UNKNOWN -> throw new ClusterUnavailableException(
-                    name + " may or may not have been changed: this process was out of contact for akkord.coordinator.lock-lease; check the value before you try again");
+                    name + " may or may not have been changed: this process was out of contact for"
+                            + " akkord.coordinator.lock-lease; check the value before you try again");
         };
     }
 
@@ -47,8 +49,9 @@ record NamedValues<T>(CoordinationClient client, ValueCodec codec, String name, 
     Optional<T> decode(Answer answer) {
         Object value = answer.value().length == 0 ? null : codec.decode(answer.value());
         if (value != null && !MethodType.methodType(type).wrap().returnType().isInstance(value)) {
-            throw new AkkordException(
-                    name + " returned " + value + ", which is a " + value.getClass().getTypeName() + ", not a " + type.getTypeName() + "; ask with that type, or use another name");
+            throw new AkkordException(name + " returned " + value + ", which is a "
+                    + value.getClass().getTypeName() + ", not a " + type.getTypeName()
+                    + "; ask with that type, or use another name");
         }
         return Optional.ofNullable((T) value);
     }

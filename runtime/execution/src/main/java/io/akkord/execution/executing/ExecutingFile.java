@@ -68,7 +68,8 @@ public final class ExecutingFile implements AutoCloseable {
         } catch (IOException e) {
             OWN.remove(file);
             log.warn(
-                    "{} cannot be created ({}): if this process crashes, the tasks that it was running cannot be identified; set"
+                    "{} cannot be created ({}): if this process crashes, the tasks that it was running"
+                            + " cannot be identified; set"
                             + " akkord.storage.executing to a directory that this user can write",
                     file,
                     e.toString());

@@ -12,9 +12,10 @@ public final class NotAdmittedException extends IOException {
 
     /** For the end that connects. */
     static NotAdmittedException byListener(ClusterSecret own) {
-        return new NotAdmittedException(
-                "its secret differs from the secret in " + own + ". It belongs to another account, or is another cluster;"
-                        + " to connect, use a copy of its owner's secret file: --secret-file FILE, or AKKORD_SECRET_FILE=FILE");
+        return new NotAdmittedException("its secret differs from the secret in " + own
+                + ". It belongs to another account, or is another cluster;"
+                + " to connect, use a copy of its owner's secret file: --secret-file FILE, or"
+                + " AKKORD_SECRET_FILE=FILE");
     }
 
     /** For the end that listens. */

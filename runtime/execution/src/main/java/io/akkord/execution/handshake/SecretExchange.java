@@ -76,8 +76,10 @@ public final class SecretExchange {
      */
     public Optional<IOException> brokenOff() {
         if (connects) {
-            return Optional.of(
-                    new EOFException("it closed the connection without proving that it belongs to the same cluster. It may require certificates (--certs DIR), be shutting down, or not be a node of this release"));
+            return Optional.of(new EOFException(
+                    "it closed the connection without proving that it belongs to the same cluster. It may"
+                            + " require certificates (--certs DIR), be shutting down, or not be a node of this"
+                            + " release"));
         }
         // Who finds that this end knows another secret hangs up.
         return said == 0 || isDone() ? Optional.empty() : Optional.of(NotAdmittedException.ofStranger(secret));

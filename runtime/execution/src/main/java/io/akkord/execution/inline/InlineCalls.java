@@ -118,7 +118,8 @@ final class InlineCalls implements OwnGraph {
             throw new GraphRejectedException(
                     "the replay of task " + tasks.graph.key(report.question().task()) + " has diverged: "
                             + CallText.divergence(calls, report.instead(), skipped[0], binding)
-                            + ". Take times and random numbers from Session.current(), and read any other external data in separate tasks");
+                            + ". Take times and random numbers from Session.current(), and read any other"
+                            + " external data in separate tasks");
         });
         Arrays.stream(skipped).filter(call -> !tasks.isAnswered(call)).forEach(call -> {
             dropped.set(call);
@@ -178,7 +179,8 @@ final class InlineCalls implements OwnGraph {
     private void run(int call) {
         if (depth == DEEPEST) {
             throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST
-                    + " deep at most; return the tasks from flatMap instead of waiting for them, or use Akkord.local()");
+                    + " deep at most; return the tasks from flatMap instead of waiting for them, or use"
+                    + " Akkord.local()");
         }
         int effect = tasks.graph.options(calls.id(call).task()).effect() ? 1 : 0;
         depth++;

@@ -251,9 +251,8 @@ final class InlineGraph {
     /** Waits by the session's clock. */
     <T> T await(CompletionStage<T> result) {
         if (!await(result, InlineClock.FOR_EVER)) {
-            throw new WaitTimeoutException(
-                    "graph " + id + " would wait forever: " + waitsFor.orElse("it is not sealed")
-                            + "; submit it, give it what it waits for, and ask for its result then");
+            throw new WaitTimeoutException("graph " + id + " would wait forever: " + waitsFor.orElse("it is not sealed")
+                    + "; submit it, give it what it waits for, and ask for its result then");
         }
         return Results.await(result);
     }

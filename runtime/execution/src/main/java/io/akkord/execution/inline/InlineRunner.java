@@ -150,8 +150,7 @@ final class InlineRunner {
         cancelledBodies.clear(task);
         tasks.fail(
                 task,
-                new TaskCancelledException(
-                        "task " + graph.key(task) + " was cancelled; retry the future to run it"),
+                new TaskCancelledException("task " + graph.key(task) + " was cancelled; retry the future to run it"),
                 true);
         choices.cancelled(task);
         ended(task);

@@ -59,8 +59,9 @@ public final class KotlinClasses {
     public static Optional<String> advice(Class<?> type) {
         List<String> kinds = Stream.of(type.getInterfaces()).map(Class::getName).toList();
         if (kinds.stream().anyMatch(kind -> kind.startsWith("kotlin.jvm.functions."))) {
-            return Optional.of(
-                    "it has one of Kotlin's function types, which do not record the name of their code; write the lambda where it is passed, or declare it as an Operation1 or a similar interface. Make a lazy property a getter");
+            return Optional.of("it has one of Kotlin's function types, which do not record the name of their code;"
+                    + " write the lambda where it is passed, or declare it as an Operation1 or a similar"
+                    + " interface. Make a lazy property a getter");
         }
         return kinds.contains("kotlin.sequences.Sequence")
                 ? Optional.of("it is a sequence; pass its toList()")

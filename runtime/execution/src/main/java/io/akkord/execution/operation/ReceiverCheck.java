@@ -36,7 +36,8 @@ final class ReceiverCheck {
                                 + ", or a singleton bean, or register the object with withInstance. To work on a copy,"
                                 + " pass the object as an argument"
                         : shown + " uses `this`, an object of the ordinary class " + type
-                                + ", and cannot be serialized; copy the fields that it uses into local variables first, or make"
+                                + ", and cannot be serialized; copy the fields that it uses into local"
+                                + " variables first, or make"
                                 + " it a static method");
     }
 

@@ -67,9 +67,9 @@ final class Aliases {
         Shape shape = SHAPES.get(value.getClass());
         String other = shape.isChangeable() ? places.put(value, place) : null;
         if (other != null) {
-            throw new OperationRefusedException(
-                    "the same " + value.getClass().getSimpleName() + " is in " + other + " and in " + place
-                            + ", and would become two objects when decoded; keep it in one place, and its key or index in the other");
+            throw new OperationRefusedException("the same " + value.getClass().getSimpleName() + " is in " + other
+                    + " and in " + place + ", and would become two objects when decoded; keep it in one place, and its"
+                    + " key or index in the other");
         }
         for (Field field : shape.fields()) {
             visit(field.get(value), field.getName());

@@ -28,9 +28,9 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
         List<LiteralBlock.Entry> entries = LiteralBlock.decode(literals);
         Arrival arrival = Arrival.in(entries)
                 .orElseThrow(
-                        () -> new AkkordException(
-                                "the task waited " + WaitRules.describe(awaited, Optional.empty())
-                                        + ", and cannot run outside of its graph; mark it checkpointed(), and run the task that reads it"));
+                        () -> new AkkordException("the task waited " + WaitRules.describe(awaited, Optional.empty())
+                                + ", and cannot run outside of its graph; mark it checkpointed(), and"
+                                + " run the task that reads it"));
         if (awaited instanceof Awaited.Result result) {
             return value(arrival.given(), result.type(), WaitRules.named(result));
         }
@@ -59,10 +59,9 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
     private byte[] read(Given given, String what) {
         return stored.apply(given.stored())
                 .filter(encoded -> ValueCodec.digest(encoded).crc32c() == given.digest())
-                .orElseThrow(
-                        () -> new AkkordException(
-                                what
-                                        + " is missing in the checkpoint store, or damaged; check that all nodes share the store, and create the value again"));
+                .orElseThrow(() -> new AkkordException(
+                        what + " is missing in the checkpoint store, or damaged; check that all nodes"
+                                + " share the store, and create the value again"));
     }
 
     @Override

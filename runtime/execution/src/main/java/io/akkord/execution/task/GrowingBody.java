@@ -114,7 +114,8 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
             throw new GraphRejectedException(
                     "the tasks that were returned take " + growth.length + " bytes, and at most "
                             + Growth.MOST_BYTES
-                            + " can be added at once; return fewer tasks and let those return the rest, and pass large values as inputs or results instead of literals");
+                            + " can be added at once; return fewer tasks and let those return the rest, and"
+                            + " pass large values as inputs or results instead of literals");
         }
         return growth;
     }

@@ -184,8 +184,8 @@ public final class ValueCodec {
             write(out, value, path);
         } catch (ValueWriter.TooLarge e) {
             throw new OperationRefusedException(
-                    path.get()
-                            + ": the value has more than 2 GiB when encoded, which only the result of a task may have; create it in a task, or split it");
+                    path.get() + ": the value has more than 2 GiB when encoded, which only the result of a task"
+                            + " may have; create it in a task, or split it");
         }
         return out.toBytes();
     }

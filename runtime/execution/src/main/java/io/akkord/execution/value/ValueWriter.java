@@ -341,8 +341,7 @@ final class ValueWriter implements ByteSink {
     void function(Portable<?> function) {
         byte[] name = function.name(unnamed -> {
             if (naming == null) {
-                throw new Unencodable(
-                        "a function can be encoded only when a graph is submitted; pass it as a literal");
+                throw new Unencodable("a function can be encoded only when a graph is submitted; pass it as a literal");
             }
             return naming.apply(unnamed);
         });

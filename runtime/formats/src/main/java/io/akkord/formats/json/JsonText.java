@@ -86,7 +86,8 @@ public final class JsonText {
     public static String describe(JsonProcessingException fault) {
         String what = JsonSyntax.describe(fault)
                 .replaceFirst(
-                        "Missing required creator property.*", "it is missing; declare it as an Optional if it may be absent");
+                        "Missing required creator property.*",
+                        "it is missing; declare it as an Optional if it may be absent");
         if (!(fault instanceof JsonMappingException mapping)
                 || mapping.getPath().isEmpty()) {
             return what;

@@ -85,7 +85,8 @@ public record TextEncoding(Charset charset, int markBytes, boolean isGuessed) {
         Optional<String> word = WesternText.counterexample(head);
         if (word.isPresent()) {
             throw new UnreadableText(
-                    "is not UTF-8, and probably not western European: windows-1252 would give '" + word.get() + "'", true);
+                    "is not UTF-8, and probably not western European: windows-1252 would give '" + word.get() + "'",
+                    true);
         }
         return new TextEncoding(WesternText.CHARSET, 0, true);
     }

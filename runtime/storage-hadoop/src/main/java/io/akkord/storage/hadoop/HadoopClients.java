@@ -58,7 +58,7 @@ public final class HadoopClients implements HdfsClient.Provider {
 
     private static Configuration settings(Cluster cluster) throws IOException {
         if (!Files.isDirectory(Path.of(cluster.settings()))) {
-            throw new IOException("HADOOP_CONF_DIR is '" + cluster.settings() + "', which is no folder");
+            throw new IOException("HADOOP_CONF_DIR is '" + cluster.settings() + "', which is not a directory");
         }
         Configuration settings = new HdfsConfiguration();
         for (String name : List.of("core-site.xml", "hdfs-site.xml")) {

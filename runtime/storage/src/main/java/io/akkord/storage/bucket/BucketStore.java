@@ -43,8 +43,8 @@ public final class BucketStore implements FlatStore {
             return new BucketStore(new Bucket(service, variables.timeout()), Retries.of(variables));
         } catch (LinkageError e) {
             throw new IOException(
-                    "For buckets add the dependency org.apache.opendal:opendal twice: without a classifier, and with the classifier of"
-                            + " the platform, such as linux-x86_64",
+                    "For buckets add the dependency org.apache.opendal:opendal twice: without a"
+                            + " classifier, and with the classifier of" + " the platform, such as linux-x86_64",
                     e);
         }
     }

@@ -30,7 +30,8 @@ public final class LocalAccess {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "akkord.files.allow is empty, so arrays and images may read and write every local file of this"
-                            + " worker. Set it to the directories that they need, or to * to allow all files without this warning.");
+                            + " worker. Set it to the directories that they need, or to * to allow all files"
+                            + " without this warning.");
             return new Warned();
         });
         return new Guard(List.of("*"));

@@ -78,7 +78,8 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
                     file.location().toString(),
                     null,
                     "was changed after it had been downloaded for planning. If the server answers differently each"
-                            + " time, only the process that downloaded it can read it; copy it to a directory or a bucket first");
+                            + " time, only the process that downloaded it can read it; copy it to a"
+                            + " directory or a bucket first");
         }
         return copy;
     }
@@ -117,7 +118,8 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
 
     @Override
     public List<Entry> children(Location folder) throws IOException {
-        throw new FileSystemException(folder.toString(), null, "directories on the web cannot be listed; name each file");
+        throw new FileSystemException(
+                folder.toString(), null, "directories on the web cannot be listed; name each file");
     }
 
     @Override

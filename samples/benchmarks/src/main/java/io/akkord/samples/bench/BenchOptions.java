@@ -19,20 +19,28 @@ public final class BenchOptions {
     private static final int USUAL_WARM_SECONDS = 10;
     private static final int SLOTS_HERE = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers;
 
     @Option(
             names = "--slots",
-            description = "Sets the number of tasks that each worker process runs concurrently. Without worker processes, this JVM runs one task per core. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of tasks that each worker process runs concurrently. Without worker"
+                    + " processes, this JVM runs one task per core. Default: ${DEFAULT-VALUE}.")
     private int slots = 1;
 
-    @Option(names = "--durability", description = "Sets the durability of the graphs: none, recorded or checkpointed. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--durability",
+            description = "Sets the durability of the graphs: none, recorded or checkpointed. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private Durability durability;
 
     @Option(
             names = "--warm-seconds",
-            description = "Sets the length of the unmeasured warm-up, in seconds. The default is 10, except for latency (30) and taskbench --metg (30, or 75 with --workers).")
+            description = "Sets the length of the unmeasured warm-up, in seconds. The default is 10, except for"
+                    + " latency (30) and taskbench --metg (30, or 75 with --workers).")
     private @Nullable Integer warmSeconds;
 
     @Option(names = "--runs", description = "Sets the number of measured runs. Default: ${DEFAULT-VALUE}.")

@@ -22,7 +22,8 @@ abstract class GraphBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--zero-worker",
-            description = "Makes workers acknowledge tasks without running them, so that only the runtime's overhead is measured. Results are not checked.")
+            description = "Makes workers acknowledge tasks without running them, so that only the runtime's overhead"
+                    + " is measured. Results are not checked.")
     private boolean zeroWorker;
 
     @Mixin
@@ -61,8 +62,8 @@ abstract class GraphBenchCommand implements Callable<Integer> {
     private void say(Subject subject, Outcome outcome) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "%,.0f tasks per second, %.2f us per task (median of %d); %,.0f per second in new processes; %d events in the"
-                        + " journal of a graph",
+                "%,.0f tasks per second, %.2f us per task (median of %d); %,.0f per second in new"
+                        + " processes; %d events in the" + " journal of a graph",
                 subject.tasks() / outcome.seconds(),
                 outcome.seconds() / subject.tasks() * MICROS_A_SECOND,
                 outcome.runs().size(),

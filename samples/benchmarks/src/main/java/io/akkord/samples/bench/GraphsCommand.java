@@ -29,7 +29,12 @@ import picocli.CommandLine.Option;
 /** Many small graphs at once, as a command: what a service does that submits one for each request. */
 @Command(
         name = "graphs",
-        description = {"Measures the throughput of single-task graphs.", "Several threads submit graphs concurrently, and a run lasts until the client has the last result.", "Processor time covers this JVM and the processes that it started. Heap usage is measured after a full garbage collection, before and after the measured runs."})
+        description = {
+            "Measures the throughput of single-task graphs.",
+            "Several threads submit graphs concurrently, and a run lasts until the client has the last" + " result.",
+            "Processor time covers this JVM and the processes that it started. Heap usage is measured"
+                    + " after a full garbage collection, before and after the measured runs."
+        })
 public final class GraphsCommand implements Callable<Integer> {
 
     private static final int WARM_SECONDS = 30;
@@ -41,7 +46,9 @@ public final class GraphsCommand implements Callable<Integer> {
     @Option(names = "--graphs", description = "Sets the number of graphs in each run. Default: ${DEFAULT-VALUE}.")
     private int graphs = 5000;
 
-    @Option(names = "--threads", description = "Sets the number of threads that submit graphs. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--threads",
+            description = "Sets the number of threads that submit graphs. Default: ${DEFAULT-VALUE}.")
     private int threads = 4;
 
     @Mixin

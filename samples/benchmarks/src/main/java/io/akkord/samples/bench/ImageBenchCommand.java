@@ -31,7 +31,12 @@ import picocli.CommandLine.Option;
 /** How many images a second the pipeline makes, from files to files. */
 @Command(
         name = "images",
-        description = {"Measures the throughput of the image pipeline.", "The pipeline decodes each file, halves its brightness, converts it to grayscale, detects edges with the Canny algorithm, resizes it to 100 x 100 pixels and writes it to a file.", "Without --in, JPEG files of about 512 x 400 pixels are generated before the measurement starts."})
+        description = {
+            "Measures the throughput of the image pipeline.",
+            "The pipeline decodes each file, halves its brightness, converts it to grayscale, detects"
+                    + " edges with the Canny algorithm, resizes it to 100 x 100 pixels and writes it to a file.",
+            "Without --in, JPEG files of about 512 x 400 pixels are generated before the measurement" + " starts."
+        })
 public final class ImageBenchCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -42,7 +47,10 @@ public final class ImageBenchCommand implements Callable<Integer> {
     @Option(names = "--images", description = "Sets the number of images in each run. Default: ${DEFAULT-VALUE}.")
     private int images = 1000;
 
-    @Option(names = "--in", paramLabel = "FOLDER", description = "Uses all images in this directory instead of generated images.")
+    @Option(
+            names = "--in",
+            paramLabel = "FOLDER",
+            description = "Uses all images in this directory instead of generated images.")
     private @Nullable Path folder;
 
     @Mixin

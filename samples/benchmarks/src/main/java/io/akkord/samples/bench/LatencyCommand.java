@@ -23,7 +23,12 @@ import picocli.CommandLine.Option;
 /** The time of one task there and back, as a command. */
 @Command(
         name = "latency",
-        description = {"Measures the latency of single-task graphs.", "The graphs run sequentially. Time is measured from submission, including compilation, until the client has the result.", "By default the graphs have no journal, so they do not wait for the disk."})
+        description = {
+            "Measures the latency of single-task graphs.",
+            "The graphs run sequentially. Time is measured from submission, including compilation, until"
+                    + " the client has the result.",
+            "By default the graphs have no journal, so they do not wait for the disk."
+        })
 public final class LatencyCommand implements Callable<Integer> {
 
     private static final double MICROS_A_SECOND = 1e6;

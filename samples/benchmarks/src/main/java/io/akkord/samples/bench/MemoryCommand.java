@@ -20,7 +20,13 @@ import picocli.CommandLine.Option;
 /** The memory of a graph in its supervisor, as a command. */
 @Command(
         name = "memory",
-        description = {"Measures the coordinator's heap usage per task.", "The heap is measured after a full garbage collection, before and after a graph is submitted to a cluster without workers.", "The graph consists of unfused chains of tasks with derived keys. Each task has one input, except for the first task of a chain."})
+        description = {
+            "Measures the coordinator's heap usage per task.",
+            "The heap is measured after a full garbage collection, before and after a graph is submitted"
+                    + " to a cluster without workers.",
+            "The graph consists of unfused chains of tasks with derived keys. Each task has one input,"
+                    + " except for the first task of a chain."
+        })
 public final class MemoryCommand implements Callable<Integer> {
 
     private static final int BYTES_AN_EDGE = 4;
@@ -30,7 +36,9 @@ public final class MemoryCommand implements Callable<Integer> {
     @Option(names = "--tasks", description = "Sets the number of tasks in the graph. Default: ${DEFAULT-VALUE}.")
     private int tasks = 1_000_000;
 
-    @Option(names = "--heap", description = "Sets the coordinator's maximum heap size, in the format of -Xmx. Default: 4g.")
+    @Option(
+            names = "--heap",
+            description = "Sets the coordinator's maximum heap size, in the format of -Xmx. Default: 4g.")
     private String heap = "4g";
 
     @Mixin

@@ -10,7 +10,12 @@ import picocli.CommandLine.Option;
 /** The merge benchmark as a command. */
 @Command(
         name = "merge",
-        description = {"Measures graphs that merge the results of many tiny tasks.", "Time is measured from submission, including compilation, until the client has the result. The report shows the first run in new processes (cold) and the median of the runs after the warm-up."})
+        description = {
+            "Measures graphs that merge the results of many tiny tasks.",
+            "Time is measured from submission, including compilation, until the client has the result."
+                    + " The report shows the first run in new processes (cold) and the median of the runs after"
+                    + " the warm-up."
+        })
 public final class MergeCommand extends GraphBenchCommand {
 
     @Option(names = "--tasks", description = "Sets the number of tiny tasks in each graph. Default: ${DEFAULT-VALUE}.")

@@ -27,7 +27,13 @@ import picocli.CommandLine.Option;
 /** What the names of graphs that have ended cost a coordinator, as a command. */
 @Command(
         name = "names",
-        description = {"Measures the cost of keeping the names of finished graphs.", "The benchmark completes named graphs with one effect each, then kills and restarts the coordinator. It measures disk usage, heap usage and startup time, and resubmits some graphs to check that no effect is repeated.", "The baseline is the same coordinator with an empty journal."})
+        description = {
+            "Measures the cost of keeping the names of finished graphs.",
+            "The benchmark completes named graphs with one effect each, then kills and restarts the"
+                    + " coordinator. It measures disk usage, heap usage and startup time, and resubmits some"
+                    + " graphs to check that no effect is repeated.",
+            "The baseline is the same coordinator with an empty journal."
+        })
 public final class NamesCommand implements Callable<Integer> {
 
     private static final int SUBMITTERS = 64;
@@ -43,7 +49,9 @@ public final class NamesCommand implements Callable<Integer> {
     @Option(names = "--graphs", description = "Sets the number of named graphs. Default: ${DEFAULT-VALUE}.")
     private int graphs = 1_000_000;
 
-    @Option(names = "--check", description = "Sets the number of graphs that are resubmitted. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--check",
+            description = "Sets the number of graphs that are resubmitted. Default: ${DEFAULT-VALUE}.")
     private int check = 20_000;
 
     @Mixin

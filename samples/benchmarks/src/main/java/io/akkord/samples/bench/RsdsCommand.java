@@ -13,26 +13,40 @@ import picocli.CommandLine.Option;
 /** Graphs of the RSDS suite as a command. */
 @Command(
         name = "rsds",
-        description = {"Measures a graph from the RSDS benchmark suite.", "This suite is used to compare RSDS and HyperQueue with Dask. Here its graphs run with synthetic tasks.", "By default, tasks take no time and return 8 bytes, so only the runtime's overhead is measured. Specify --times 1 --sizes 1 for the suite's own run times and result sizes."})
+        description = {
+            "Measures a graph from the RSDS benchmark suite.",
+            "This suite is used to compare RSDS and HyperQueue with Dask. Here its graphs run with"
+                    + " synthetic tasks.",
+            "By default, tasks take no time and return 8 bytes, so only the runtime's overhead is"
+                    + " measured. Specify --times 1 --sizes 1 for the suite's own run times and result sizes."
+        })
 public final class RsdsCommand extends GraphBenchCommand {
 
     @Option(
             names = "--graph",
-            description = "Selects the graph: merge, merge_slow, tree, bag, numpy, groupby, join, vectorizer or wordbag. Default: groupby.")
+            description = "Selects the graph: merge, merge_slow, tree, bag, numpy, groupby, join, vectorizer or"
+                    + " wordbag. Default: groupby.")
     private RsdsGraph graph = RsdsGraph.GROUPBY;
 
     @Option(
             names = "--size",
-            description = "Sets the depth for tree, the number of partitions per axis for numpy and bag, and the number of partitions for other graphs. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the depth for tree, the number of partitions per axis for numpy and bag, and the"
+                    + " number of partitions for other graphs. Default: ${DEFAULT-VALUE}.")
     private int size = 360;
 
-    @Option(names = "--times", description = "Multiplies the suite's run times by this factor. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--times",
+            description = "Multiplies the suite's run times by this factor. Default: ${DEFAULT-VALUE}.")
     private double times;
 
-    @Option(names = "--sizes", description = "Multiplies the suite's result sizes by this factor. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--sizes",
+            description = "Multiplies the suite's result sizes by this factor. Default: ${DEFAULT-VALUE}.")
     private double sizes;
 
-    @Option(names = "--seed", description = "Sets the random seed for run times and result sizes. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seed",
+            description = "Sets the random seed for run times and result sizes. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
     public RsdsCommand(Terminal terminal) {

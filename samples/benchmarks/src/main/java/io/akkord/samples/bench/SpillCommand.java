@@ -32,7 +32,12 @@ import picocli.CommandLine.Option;
 /** Many large results with slow consumers, as a command. */
 @Command(
         name = "spill",
-        description = {"Measures how much a worker with a small heap spills to disk.", "Each of many root tasks returns 1 MiB to its own slow consumer, and the results of the consumers are summed.", "The exit code is 0 only if the sum is correct and disk usage stayed within the limit."})
+        description = {
+            "Measures how much a worker with a small heap spills to disk.",
+            "Each of many root tasks returns 1 MiB to its own slow consumer, and the results of the"
+                    + " consumers are summed.",
+            "The exit code is 0 only if the sum is correct and disk usage stayed within the limit."
+        })
 public final class SpillCommand implements Callable<Integer> {
 
     private static final int MEBI = 1 << 20;
@@ -46,13 +51,19 @@ public final class SpillCommand implements Callable<Integer> {
     @Option(names = "--roots", description = "Sets the number of root tasks. Default: ${DEFAULT-VALUE}.")
     private int roots = 10_000;
 
-    @Option(names = "--slow-millis", description = "Sets the run time of each consumer, in milliseconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slow-millis",
+            description = "Sets the run time of each consumer, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int slowMillis = 5;
 
-    @Option(names = "--heap", description = "Sets the worker's maximum heap size, in the format of -Xmx. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--heap",
+            description = "Sets the worker's maximum heap size, in the format of -Xmx. Default: ${DEFAULT-VALUE}.")
     private String heap = "512m";
 
-    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
     @Mixin

@@ -25,14 +25,20 @@ import picocli.CommandLine.Option;
 /** The time from the start of a process to its first result, as a command. */
 @Command(
         name = "startup",
-        description = {"Measures the time from process start to the first result.", "A program with one task is started alternately by the launcher, which uses a class data archive, and by plain java -cp. Each run has its own directory and journal."})
+        description = {
+            "Measures the time from process start to the first result.",
+            "A program with one task is started alternately by the launcher, which uses a class data"
+                    + " archive, and by plain java -cp. Each run has its own directory and journal."
+        })
 public final class StartupCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
 
     private final Terminal terminal;
 
-    @Option(names = "--runs", description = "Sets the number of measured starts for each of the two methods. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--runs",
+            description = "Sets the number of measured starts for each of the two methods. Default: ${DEFAULT-VALUE}.")
     private int runs = 7;
 
     @Mixin

@@ -32,7 +32,13 @@ import picocli.CommandLine.Option;
 /** A large graph from its tasks to its end, as a command. */
 @Command(
         name = "submit",
-        description = {"Measures the submission of a very large graph.", "The graph sums the results of its tasks in a tree with 100 inputs per sum. The report shows the times to build the tasks, to compile and encode them, to submit them (which includes compiling and sending), and to complete the graph.", "Smaller graphs run first to warm up the client and the nodes."})
+        description = {
+            "Measures the submission of a very large graph.",
+            "The graph sums the results of its tasks in a tree with 100 inputs per sum. The report shows"
+                    + " the times to build the tasks, to compile and encode them, to submit them (which includes"
+                    + " compiling and sending), and to complete the graph.",
+            "Smaller graphs run first to warm up the client and the nodes."
+        })
 public final class SubmitBenchCommand implements Callable<Integer> {
 
     private static final int FAN_IN = 100;

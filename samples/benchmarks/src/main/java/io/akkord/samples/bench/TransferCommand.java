@@ -30,7 +30,13 @@ import picocli.CommandLine.Option;
 /** The rate of results from one worker to another, as a command. */
 @Command(
         name = "transfer",
-        description = {"Measures the transfer rate between two workers.", "Tasks on one worker produce results of a given size, and tasks on the other worker consume one result each. For comparison, alternate runs send the same number of bytes through a plain socket.", "Time is measured from the submission of the consumers until the client has the last result."})
+        description = {
+            "Measures the transfer rate between two workers.",
+            "Tasks on one worker produce results of a given size, and tasks on the other worker consume"
+                    + " one result each. For comparison, alternate runs send the same number of bytes through a"
+                    + " plain socket.",
+            "Time is measured from the submission of the consumers until the client has the last result."
+        })
 public final class TransferCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -46,17 +52,26 @@ public final class TransferCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--bytes", split = ",", description = "Lists the result sizes to measure, in bytes. Default: sizes from 1 KiB to 256 MiB.")
+    @Option(
+            names = "--bytes",
+            split = ",",
+            description = "Lists the result sizes to measure, in bytes. Default: sizes from 1 KiB to 256 MiB.")
     private List<Integer> sizes =
             new ArrayList<>(List.of(1 << 10, 1 << 14, 1 << 18, 1 << 20, 1 << 23, 1 << 26, 1 << 28));
 
-    @Option(names = "--total-mib", description = "Sets the total volume to transfer for each result size, in MiB. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--total-mib",
+            description = "Sets the total volume to transfer for each result size, in MiB. Default: ${DEFAULT-VALUE}.")
     private int totalMib = 512;
 
-    @Option(names = "--runs", description = "Sets the number of measured runs for each result size. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--runs",
+            description = "Sets the number of measured runs for each result size. Default: ${DEFAULT-VALUE}.")
     private int runs = 5;
 
-    @Option(names = "--warm-seconds", description = "Sets the length of the warm-up for each result size, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm-seconds",
+            description = "Sets the length of the warm-up for each result size, in seconds. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 5;
 
     @Mixin

@@ -11,12 +11,19 @@ import picocli.CommandLine.Option;
 /** The tree benchmark as a command. */
 @Command(
         name = "tree",
-        description = {"Measures graphs that sum numbers in a binary tree.", "Each graph adds 2^depth numbers pairwise. Time is measured from submission, including compilation, until the client has the result."})
+        description = {
+            "Measures graphs that sum numbers in a binary tree.",
+            "Each graph adds 2^depth numbers pairwise. Time is measured from submission, including"
+                    + " compilation, until the client has the result."
+        })
 public final class TreeCommand extends GraphBenchCommand {
 
     private static final int DEEPEST = 24;
 
-    @Option(names = "--depth", description = "Sets the number of levels, up to 24. A tree with 15 levels has 32,767 tasks. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--depth",
+            description = "Sets the number of levels, up to 24. A tree with 15 levels has 32,767 tasks. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int depth = 15;
 
     public TreeCommand(Terminal terminal) {

@@ -27,7 +27,13 @@ import picocli.CommandLine.Option;
 /** What graphs that only wait cost a coordinator, as a command. */
 @Command(
         name = "waiting",
-        description = {"Measures the cost of graphs that wait for a signal.", "The benchmark kills and restarts the coordinator. It then measures the time until a new graph is accepted, heap usage, idle processor time, and the time from a signal to the completion of its graph.", "The baseline is the same coordinator with an empty journal."})
+        description = {
+            "Measures the cost of graphs that wait for a signal.",
+            "The benchmark kills and restarts the coordinator. It then measures the time until a new"
+                    + " graph is accepted, heap usage, idle processor time, and the time from a signal to the"
+                    + " completion of its graph.",
+            "The baseline is the same coordinator with an empty journal."
+        })
 public final class WaitingCommand implements Callable<Integer> {
 
     private static final String SIGNAL = "go";
@@ -45,7 +51,8 @@ public final class WaitingCommand implements Callable<Integer> {
 
     @Option(
             names = "--idle-seconds",
-            description = "Sets how many seconds the idle coordinator is left to settle. It is then measured for the same length of time. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds the idle coordinator is left to settle. It is then measured for the"
+                    + " same length of time. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds = 20;
 
     @Mixin
@@ -142,8 +149,8 @@ public final class WaitingCommand implements Callable<Integer> {
         double idle = full.idleCorePercent() - empty.idleCorePercent();
         terminal.say(String.format(
                 Locale.ROOT,
-                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap per graph; idle %+.1f %% of a core;"
-                        + " a signalled graph ends in %.0f ms, at most %.0f ms",
+                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap per graph; idle"
+                        + " %+.1f %% of a core;" + " a signalled graph ends in %.0f ms, at most %.0f ms",
                 full.startSeconds(),
                 ratio,
                 heap,

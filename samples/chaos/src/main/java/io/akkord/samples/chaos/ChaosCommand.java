@@ -24,30 +24,44 @@ import picocli.CommandLine.Option;
 /** The chaos suite as a command. */
 @Command(
         name = "chaos",
-        description = {"Tests a cluster under randomly injected faults.", "Graphs and workflows run on three coordinator processes and two worker processes, with their own PostgreSQL server. Afterward, the command removes all faults, compares the results with a sequential run, and audits every journal.", "The exit code is 0 only if nothing was lost, wrong, recorded twice or left hanging."})
+        description = {
+            "Tests a cluster under randomly injected faults.",
+            "Graphs and workflows run on three coordinator processes and two worker processes, with"
+                    + " their own PostgreSQL server. Afterward, the command removes all faults, compares the"
+                    + " results with a sequential run, and audits every journal.",
+            "The exit code is 0 only if nothing was lost, wrong, recorded twice or left hanging."
+        })
 public final class ChaosCommand implements Callable<Integer> {
 
     private static final int SECONDS_A_MINUTE = 60;
 
     private final Terminal terminal;
 
-    @Option(names = "--minutes", description = "Sets for how many minutes faults are injected. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--minutes",
+            description = "Sets for how many minutes faults are injected. Default: ${DEFAULT-VALUE}.")
     private double minutes = 3;
 
     @Option(
             names = "--each-kind",
-            description = "Ignores --minutes and runs until each kind of fault has been injected once. The command fails if a kind cannot be injected.")
+            description = "Ignores --minutes and runs until each kind of fault has been injected once. The command"
+                    + " fails if a kind cannot be injected.")
     private boolean eachKind;
 
     @Option(
             names = "--every-seconds",
-            description = "Sets the average interval between faults, in seconds. Faults may overlap. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the average interval between faults, in seconds. Faults may overlap. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int everySeconds = 18;
 
-    @Option(names = "--seed", description = "Sets the random seed for the faults and the graphs. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seed",
+            description = "Sets the random seed for the faults and the graphs. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
-    @Option(names = "--profile", description = "Selects the timeouts for detecting a failed node: fast or shipped. Default: fast.")
+    @Option(
+            names = "--profile",
+            description = "Selects the timeouts for detecting a failed node: fast or shipped. Default: fast.")
     private Timing timing = Timing.fast;
 
     @Option(
@@ -62,7 +76,8 @@ public final class ChaosCommand implements Callable<Integer> {
 
     @Option(
             names = "--settle-seconds",
-            description = "Sets how many seconds graphs may take to finish after all faults are removed. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds graphs may take to finish after all faults are removed. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int settleSeconds = 240;
 
     @Option(names = "--keep", description = "Keeps the files of the run even if it succeeds.")

@@ -8,7 +8,13 @@ import picocli.CommandLine.Option;
 /** The crawler on processes that are killed. */
 @Command(
         name = "crawl",
-        description = {"Runs a crawler that survives crashes.", "A growing graph follows the links between generated pages. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if the result contains every page, and no page was read again after its links were durable."})
+        description = {
+            "Runs a crawler that survives crashes.",
+            "A growing graph follows the links between generated pages. Meanwhile, all processes are"
+                    + " repeatedly killed with SIGKILL and restarted.",
+            "The exit code is 0 only if the result contains every page, and no page was read again after"
+                    + " its links were durable."
+        })
 public final class CrawlCommand extends GrowingCommand {
 
     @Option(names = "--pages", description = "Sets the number of generated pages. Default: ${DEFAULT-VALUE}.")

@@ -19,7 +19,14 @@ import picocli.CommandLine.Option;
 /** The failure drill as a command. */
 @Command(
         name = "drill",
-        description = {"Checks that durable results survive crashes.", "A graph runs on a local cluster. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if the result is correct, no task with a durable result ran again, and every kill hit an unfinished graph. In addition, a kill may lose only running tasks and the completions that are allowed to wait for the journal."})
+        description = {
+            "Checks that durable results survive crashes.",
+            "A graph runs on a local cluster. Meanwhile, all processes are repeatedly killed with"
+                    + " SIGKILL and restarted.",
+            "The exit code is 0 only if the result is correct, no task with a durable result ran again,"
+                    + " and every kill hit an unfinished graph. In addition, a kill may lose only running tasks"
+                    + " and the completions that are allowed to wait for the journal."
+        })
 public final class DrillCommand implements Callable<Integer> {
 
     /** Completions that a worker may have that the journal does not hold, as shipped. */

@@ -15,19 +15,26 @@ final class DrillOptions {
 
     @Option(
             names = "--task-millis",
-            description = "Sets the run time of each task, in milliseconds. Default: " + MILLIS + ", or 0 if there are more than " + MANY + " tasks.")
+            description = "Sets the run time of each task, in milliseconds. Default: " + MILLIS
+                    + ", or 0 if there are more than " + MANY + " tasks.")
     private Optional<Integer> millis = Optional.empty();
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
-    @Option(names = "--seed", description = "Sets the seed for the task values and for all random choices. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seed",
+            description = "Sets the seed for the task values and for all random choices. Default: ${DEFAULT-VALUE}.")
     private long seed = 7;
 
-    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--timeout-seconds",
+            description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     DrillOptions(int tasks) {

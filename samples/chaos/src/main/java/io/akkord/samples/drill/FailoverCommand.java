@@ -19,7 +19,14 @@ import picocli.CommandLine.Option;
 /** The failover as a command. */
 @Command(
         name = "failover",
-        description = {"Measures the failover from one coordinator to another.", "A graph runs on a cluster whose journal is in PostgreSQL, and the coordinator that supervises the graph is killed. The sample includes the PostgreSQL server.", "The exit code is 0 only if the result is correct and another coordinator took over in time. In addition, no task that was recorded, or that finished during the failover, may run again, and the old supervisor must not write after its successor."})
+        description = {
+            "Measures the failover from one coordinator to another.",
+            "A graph runs on a cluster whose journal is in PostgreSQL, and the coordinator that"
+                    + " supervises the graph is killed. The sample includes the PostgreSQL server.",
+            "The exit code is 0 only if the result is correct and another coordinator took over in time."
+                    + " In addition, no task that was recorded, or that finished during the failover, may run"
+                    + " again, and the old supervisor must not write after its successor."
+        })
 public final class FailoverCommand implements Callable<Integer> {
 
     private static final double SHIPPED_LIMIT_SECONDS = 20;
@@ -27,15 +34,21 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--coordinators", description = "Sets the number of coordinator processes, which must be at least 3. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--coordinators",
+            description = "Sets the number of coordinator processes, which must be at least 3. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int coordinators = 3;
 
-    @Option(names = "--profile", description = "Selects the timeouts for detecting a failed node: shipped or fast. Default: shipped.")
+    @Option(
+            names = "--profile",
+            description = "Selects the timeouts for detecting a failed node: shipped or fast. Default: shipped.")
     private Timing timing = Timing.shipped;
 
     @Option(
             names = "--freeze-seconds",
-            description = "Freezes the coordinator instead of killing it, and checks that it rejoins. The freeze lasts this many seconds, and at least until another coordinator has taken over.")
+            description = "Freezes the coordinator instead of killing it, and checks that it rejoins. The freeze lasts"
+                    + " this many seconds, and at least until another coordinator has taken over.")
     private int freezeSeconds;
 
     @Mixin

@@ -19,7 +19,9 @@ abstract class GrowingCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final String name;
 
-    @Option(names = "--task-millis", description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--task-millis",
+            description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int millis;
 
     @Option(names = "--kills", description = "Sets how many times all processes are killed. Default: ${DEFAULT-VALUE}.")
@@ -28,13 +30,19 @@ abstract class GrowingCommand implements Callable<Integer> {
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
-    @Option(names = "--seed", description = "Sets the random seed for the task values and the kills. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seed",
+            description = "Sets the random seed for the task values and the kills. Default: ${DEFAULT-VALUE}.")
     private long seed = 7;
 
-    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--timeout-seconds",
+            description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

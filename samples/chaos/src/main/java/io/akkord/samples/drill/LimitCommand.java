@@ -14,32 +14,48 @@ import picocli.CommandLine.Option;
 /** One named limit on processes that are killed. */
 @Command(
         name = "limit",
-        description = {"Checks that a concurrency limit holds during crashes.", "The tasks of many clients share one limit, while workers and the coordinator are killed alternately with SIGKILL.", "The exit code is 0 only if an external observer never saw the limit exceeded and every client received its results."})
+        description = {
+            "Checks that a concurrency limit holds during crashes.",
+            "The tasks of many clients share one limit, while workers and the coordinator are killed"
+                    + " alternately with SIGKILL.",
+            "The exit code is 0 only if an external observer never saw the limit exceeded and every"
+                    + " client received its results."
+        })
 public final class LimitCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--clients", description = "Sets the number of client sessions, each of which submits one graph. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--clients",
+            description = "Sets the number of client sessions, each of which submits one graph. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int clients = 16;
 
     @Option(names = "--tasks", description = "Sets the number of tasks per client. Default: ${DEFAULT-VALUE}.")
     private int tasks = 50;
 
-    @Option(names = "--limit", description = "Sets the maximum number of tasks that may run concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--limit",
+            description = "Sets the maximum number of tasks that may run concurrently. Default: ${DEFAULT-VALUE}.")
     private int limit = 3;
 
-    @Option(names = "--task-millis", description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--task-millis",
+            description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int millis = 100;
 
     @Option(
             names = "--kills",
-            description = "Sets how many times a worker and then the coordinator are killed. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Sets how many times a worker and then the coordinator are killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--timeout-seconds",
+            description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

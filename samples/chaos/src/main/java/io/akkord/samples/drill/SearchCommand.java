@@ -10,7 +10,13 @@ import picocli.CommandLine.Option;
 /** The search over parameters on processes that are killed. */
 @Command(
         name = "search",
-        description = {"Runs a search with early stopping that survives crashes.", "A graph finds the best of many candidates and discards poor candidates early. Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.", "The exit code is 0 only if an uninterrupted search has the same winner and no task with a durable result ran again."})
+        description = {
+            "Runs a search with early stopping that survives crashes.",
+            "A graph finds the best of many candidates and discards poor candidates early. Meanwhile,"
+                    + " all processes are repeatedly killed with SIGKILL and restarted.",
+            "The exit code is 0 only if an uninterrupted search has the same winner and no task with a"
+                    + " durable result ran again."
+        })
 public final class SearchCommand extends GrowingCommand {
 
     @Option(names = "--candidates", description = "Sets the number of candidates. Default: ${DEFAULT-VALUE}.")
@@ -19,7 +25,8 @@ public final class SearchCommand extends GrowingCommand {
     @Option(
             names = "--data",
             paramLabel = "NAME",
-            description = "Tunes a support vector machine on this dataset: digits, wine or breast-cancer. By default, the candidates are synthetic.")
+            description = "Tunes a support vector machine on this dataset: digits, wine or breast-cancer. By default,"
+                    + " the candidates are synthetic.")
     private Optional<String> data = Optional.empty();
 
     public SearchCommand(Terminal terminal) {

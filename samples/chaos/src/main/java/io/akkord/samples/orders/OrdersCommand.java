@@ -16,7 +16,14 @@ import picocli.CommandLine.Option;
 /** The drill of workflows as a command. */
 @Command(
         name = "orders",
-        description = {"Runs order workflows through crashes and deployments.", "Each order is a saga with an approval and a child workflow, and some orders are cancelled. Meanwhile, processes are killed and changed code is deployed. The sample includes a PostgreSQL server.", "The exit code is 0 only if an external ledger shows a single idempotency token for each step and every order has its expected outcome."})
+        description = {
+            "Runs order workflows through crashes and deployments.",
+            "Each order is a saga with an approval and a child workflow, and some orders are cancelled."
+                    + " Meanwhile, processes are killed and changed code is deployed. The sample includes a"
+                    + " PostgreSQL server.",
+            "The exit code is 0 only if an external ledger shows a single idempotency token for each"
+                    + " step and every order has its expected outcome."
+        })
 public final class OrdersCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -29,10 +36,14 @@ public final class OrdersCommand implements Callable<Integer> {
             description = "Sets how many times a worker or the coordinator is killed. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
-    @Option(names = "--deploys", description = "Sets how many times changed code is deployed. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--deploys",
+            description = "Sets how many times changed code is deployed. Default: ${DEFAULT-VALUE}.")
     private int deploys = 3;
 
-    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--timeout-seconds",
+            description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 1800;
 
     @Mixin

@@ -19,22 +19,30 @@ import picocli.CommandLine.Option;
 /** The drill of streams as a command. */
 @Command(
         name = "clicks",
-        description = {"Checks that a stream counts each click exactly once.", "The stream sums clicks on a local cluster whose processes are killed. The same program then processes the same clicks from files."})
+        description = {
+            "Checks that a stream counts each click exactly once.",
+            "The stream sums clicks on a local cluster whose processes are killed. The same program then"
+                    + " processes the same clicks from files."
+        })
 public final class ClicksCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
     @Option(
             names = "--kafka",
-            description = "Reads and writes topics on a real Kafka broker, which Maven downloads. By default, the stream reads and writes files.")
+            description = "Reads and writes topics on a real Kafka broker, which Maven downloads. By default, the"
+                    + " stream reads and writes files.")
     private boolean kafka;
 
-    @Option(names = "--minutes", description = "Sets the minimum time for which clicks are produced, in minutes. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--minutes",
+            description = "Sets the minimum time for which clicks are produced, in minutes. Default: ${DEFAULT-VALUE}.")
     private int minutes = 1;
 
     @Option(
             names = "--kills",
-            description = "Sets the number of kills. The target rotates through all processes, a worker, the coordinator and the broker. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of kills. The target rotates through all processes, a worker, the"
+                    + " coordinator and the broker. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
     @Option(names = "--rate", description = "Sets the number of clicks per second. Default: ${DEFAULT-VALUE}.")

@@ -13,23 +13,34 @@ import picocli.CommandLine.Option;
 /** The soak of streams as a command. */
 @Command(
         name = "streams",
-        description = {"Runs a soak test of a stream in virtual time.", "The stream processes a day of clicks under injected faults. The command checks the result of each window and how much data is retained."})
+        description = {
+            "Runs a soak test of a stream in virtual time.",
+            "The stream processes a day of clicks under injected faults. The command checks the result"
+                    + " of each window and how much data is retained."
+        })
 public final class StreamSoakCommand implements Callable<Integer> {
 
     private static final int FEWEST_CLICKS = 10_000;
 
     private final Terminal terminal;
 
-    @Option(names = "--seeds", description = "Sets the number of simulated days, each of which has its own seed. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seeds",
+            description = "Sets the number of simulated days, each of which has its own seed. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int seeds = 1;
 
     @Option(names = "--from", description = "Sets the first seed. Default: ${DEFAULT-VALUE}.")
     private long from = 1;
 
-    @Option(names = "--clicks", description = "Sets the approximate number of clicks per simulated day. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--clicks",
+            description = "Sets the approximate number of clicks per simulated day. Default: ${DEFAULT-VALUE}.")
     private int clicks = 1_000_000;
 
-    @Option(names = "--minutes", description = "Sets the minutes of virtual time over which the clicks arrive. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--minutes",
+            description = "Sets the minutes of virtual time over which the clicks arrive. Default: ${DEFAULT-VALUE}.")
     private int minutes = 60;
 
     @Option(names = "--json", description = "Prints the results as JSON, with one object per seed.")

@@ -20,7 +20,14 @@ import picocli.CommandLine.Option;
 /** The upgrade drill as a command. */
 @Command(
         name = "upgrade",
-        description = {"Tests a rolling upgrade and a rollback between two builds.", "The command upgrades all nodes but one, rolls them back, and then upgrades all nodes. Meanwhile, a stream runs and clients of both builds submit graphs. The sample includes a PostgreSQL server.", "The exit code is 0 only if all results are correct, no recorded task ran again, the commands of both builds worked, and no node logged an unreadable message."})
+        description = {
+            "Tests a rolling upgrade and a rollback between two builds.",
+            "The command upgrades all nodes but one, rolls them back, and then upgrades all nodes."
+                    + " Meanwhile, a stream runs and clients of both builds submit graphs. The sample includes a"
+                    + " PostgreSQL server.",
+            "The exit code is 0 only if all results are correct, no recorded task ran again, the"
+                    + " commands of both builds worked, and no node logged an unreadable message."
+        })
 public final class UpgradeCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -29,14 +36,20 @@ public final class UpgradeCommand implements Callable<Integer> {
             names = "--from",
             required = true,
             paramLabel = "PATH",
-            description = "Specifies the older build as the path of its akkord script, its installation or its built checkout.")
+            description = "Specifies the older build as the path of its akkord script, its installation or its built"
+                    + " checkout.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path from;
 
-    @Option(names = "--to", paramLabel = "PATH", description = "Specifies the newer build in the same way as --from. Default: this build.")
+    @Option(
+            names = "--to",
+            paramLabel = "PATH",
+            description = "Specifies the newer build in the same way as --from. Default: this build.")
     private Optional<Path> to = Optional.empty();
 
-    @Option(names = "--timeout-seconds", description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--timeout-seconds",
+            description = "Sets the timeout of the entire run, in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 900;
 
     @Mixin

@@ -25,7 +25,10 @@ abstract class ArraySampleCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers = 2;
 
     @Option(names = "--kill", description = "Kills a worker when a third of the tasks have been recorded.")

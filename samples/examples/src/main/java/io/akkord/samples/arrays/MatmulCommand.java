@@ -8,13 +8,21 @@ import picocli.CommandLine.Option;
 /** The product of matrices as a command. */
 @Command(
         name = "matmul",
-        description = {"Multiplies two random matrices in chunks.", "The result is checked against a direct multiplication in this JVM. Its digest is the same for any number of workers, even if a worker is killed."})
+        description = {
+            "Multiplies two random matrices in chunks.",
+            "The result is checked against a direct multiplication in this JVM. Its digest is the same"
+                    + " for any number of workers, even if a worker is killed."
+        })
 public final class MatmulCommand extends ArraySampleCommand {
 
-    @Option(names = "--n", description = "Sets the number of rows and columns of each matrix. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--n",
+            description = "Sets the number of rows and columns of each matrix. Default: ${DEFAULT-VALUE}.")
     private int n = 2048;
 
-    @Option(names = "--block", description = "Sets the number of rows and columns of each chunk. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--block",
+            description = "Sets the number of rows and columns of each chunk. Default: ${DEFAULT-VALUE}.")
     private int block = 512;
 
     public MatmulCommand(Terminal terminal) {

@@ -8,7 +8,10 @@ import picocli.CommandLine.Option;
 
 /** A sample on a tall matrix as a command. */
 @Command(
-        description = {"Computes with a chunked matrix and checks the results.", "The digest of the results is the same for any number of workers, even if a worker is killed."})
+        description = {
+            "Computes with a chunked matrix and checks the results.",
+            "The digest of the results is the same for any number of workers, even if a worker is killed."
+        })
 public final class RowsCommand extends ArraySampleCommand {
 
     private final IntFunction<ArraySample> maker;

@@ -18,7 +18,13 @@ import picocli.CommandLine.Option;
 /** The demonstration: the image pipeline over a folder of images, or over a thousand photographs, whatever is killed. */
 @Command(
         name = "demo",
-        description = {"Turns images into line drawings in one durable graph.", "The graph reads each image, halves its brightness, converts it to grayscale, detects its edges, resizes it to 100 x 100 pixels and saves it.", "A digest of all results is printed to standard output. The digest stays the same if you kill a process with --kill."})
+        description = {
+            "Turns images into line drawings in one durable graph.",
+            "The graph reads each image, halves its brightness, converts it to grayscale, detects its"
+                    + " edges, resizes it to 100 x 100 pixels and saves it.",
+            "A digest of all results is printed to standard output. The digest stays the same if you"
+                    + " kill a process with --kill."
+        })
 public final class DemoCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -26,16 +32,25 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--in",
             paramLabel = "DIR",
-            description = "Specifies a directory of JPEG, PNG, TIFF, BMP or WebP images. Default: the bundled photographs.")
+            description = "Specifies a directory of JPEG, PNG, TIFF, BMP or WebP images. Default: the bundled"
+                    + " photographs.")
     private @Nullable Path in;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Sets the output directory. Default: a directory next to the journal.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Sets the output directory. Default: a directory next to the journal.")
     private @Nullable Path out;
 
-    @Option(names = "--images", paramLabel = "N", description = "Sets the number of images to process if --in is not specified. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--images",
+            paramLabel = "N",
+            description = "Sets the number of images to process if --in is not specified. Default: ${DEFAULT-VALUE}.")
     private int images = 1000;
 
-    @Option(names = "--kill", description = "Selects the process to kill with SIGKILL during the run: none, worker or coordinator.")
+    @Option(
+            names = "--kill",
+            description = "Selects the process to kill with SIGKILL during the run: none, worker or coordinator.")
     private Kill kill = Kill.NONE;
 
     @Mixin

@@ -18,7 +18,12 @@ import picocli.CommandLine.Option;
 /** Filters over a large image as a command. */
 @Command(
         name = "large-image",
-        description = {"Filters a large image in overlapping chunks.", "The sample blurs, sharpens and brightens the image, writes it to a file, and checks parts of the result.", "Memory usage stays bounded, as you can see by setting AKKORD_JAVA_OPTS=-Xmx512m."})
+        description = {
+            "Filters a large image in overlapping chunks.",
+            "The sample blurs, sharpens and brightens the image, writes it to a file, and checks parts"
+                    + " of the result.",
+            "Memory usage stays bounded, as you can see by setting AKKORD_JAVA_OPTS=-Xmx512m."
+        })
 public final class LargeImageCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -27,13 +32,20 @@ public final class LargeImageCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--side", description = "Sets the width and height of the image, in pixels. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--side",
+            description = "Sets the width and height of the image, in pixels. Default: ${DEFAULT-VALUE}.")
     private int side = 20_000;
 
-    @Option(names = "--chunk", description = "Sets the width and height of each chunk, in pixels. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--chunk",
+            description = "Sets the width and height of each chunk, in pixels. Default: ${DEFAULT-VALUE}.")
     private int chunk = 2000;
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers;
 
     @Mixin

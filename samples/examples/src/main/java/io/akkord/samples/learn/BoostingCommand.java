@@ -10,7 +10,10 @@ import picocli.CommandLine.Command;
 /** {@link BoostedTable} as a command. */
 @Command(
         name = "boosting",
-        description = {"Trains boosted trees on a table and saves the model.", "The model classifies tumors as benign or malignant."})
+        description = {
+            "Trains boosted trees on a table and saves the model.",
+            "The model classifies tumors as benign or malignant."
+        })
 public final class BoostingCommand extends TrainingCommand {
 
     public BoostingCommand(Terminal terminal) {

@@ -31,7 +31,14 @@ import picocli.CommandLine.Option;
 /** {@link Digits} on processes that are killed. */
 @Command(
         name = "digits",
-        description = {"Trains a convolutional network while processes crash.", "The network is trained on five folds of handwritten digits, and all processes are killed with SIGKILL during training. The digest of the weights is the same for any number of kills and workers.", "The exit code is 0 only if each kill interrupted the training and no task with a durable result ran again."})
+        description = {
+            "Trains a convolutional network while processes crash.",
+            "The network is trained on five folds of handwritten digits, and all processes are killed"
+                    + " with SIGKILL during training. The digest of the weights is the same for any number of"
+                    + " kills and workers.",
+            "The exit code is 0 only if each kill interrupted the training and no task with a durable"
+                    + " result ran again."
+        })
 public final class DigitsCommand implements Callable<Integer> {
     private static final double NANOS_A_SECOND = 1e9;
 
@@ -43,7 +50,9 @@ public final class DigitsCommand implements Callable<Integer> {
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--epochs", description = "Sets the number of passes over the training data. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--epochs",
+            description = "Sets the number of passes over the training data. Default: ${DEFAULT-VALUE}.")
     private int epochs = Digits.NETWORK.epochs();
 
     @Mixin
@@ -59,8 +68,8 @@ public final class DigitsCommand implements Callable<Integer> {
         Options.requireAtLeast("--workers", workers, 1);
         Options.requireAtLeast("--epochs", epochs, 1);
         RunDirectory directory = run.directory("digits");
-        terminal.say(
-                "digits  on " + workers + " workers, " + kills + " kills of all processes   journal: " + directory.path());
+        terminal.say("digits  on " + workers + " workers, " + kills + " kills of all processes   journal: "
+                + directory.path());
         long start = System.nanoTime();
         KilledCluster cluster = new KilledCluster(ProcessCluster.start(
                 ProcessCluster.Plan.of(directory.path(), workers).withAllow(Place.ALLOWED)));

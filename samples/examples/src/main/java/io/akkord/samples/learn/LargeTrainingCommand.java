@@ -33,7 +33,12 @@ import picocli.CommandLine.Option;
 /** Trainings on two small worker processes. */
 @Command(
         name = "large-training",
-        description = {"Trains models on more data than fits in memory.", "The sample fits a random forest, boosted trees and a logistic regression to more rows than the heaps of its two workers can hold.", "The exit code is 0 only if each model reaches a minimum accuracy."})
+        description = {
+            "Trains models on more data than fits in memory.",
+            "The sample fits a random forest, boosted trees and a logistic regression to more rows than"
+                    + " the heaps of its two workers can hold.",
+            "The exit code is 0 only if each model reaches a minimum accuracy."
+        })
 public final class LargeTrainingCommand implements Callable<Integer> {
 
     private static final int WORKERS = 2;
@@ -46,7 +51,9 @@ public final class LargeTrainingCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--rows", description = "Sets the number of rows, each of which has 50 numbers. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rows",
+            description = "Sets the number of rows, each of which has 50 numbers. Default: ${DEFAULT-VALUE}.")
     private int rows = 1_000_000;
 
     @Mixin

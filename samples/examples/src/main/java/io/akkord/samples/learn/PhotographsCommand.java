@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 /** {@link PhotographClasses} as a command. */
 @Command(
         name = "photographs",
-        description = {"Trains an image classifier and saves the model.", "The sample extracts features from photographs and fits a random forest to them."})
+        description = {
+            "Trains an image classifier and saves the model.",
+            "The sample extracts features from photographs and fits a random forest to them."
+        })
 public final class PhotographsCommand extends TrainingCommand {
 
     private static final int VARIANTS = 20;
@@ -26,7 +29,8 @@ public final class PhotographsCommand extends TrainingCommand {
     @Option(
             names = "--in",
             paramLabel = "DIR",
-            description = "Specifies a directory with one subdirectory of images per class. Default: five photographs, each rotated, cropped and tinted in " + VARIANTS + " ways.")
+            description = "Specifies a directory with one subdirectory of images per class. Default: five photographs,"
+                    + " each rotated, cropped and tinted in " + VARIANTS + " ways.")
     private @Nullable Path in;
 
     public PhotographsCommand(Terminal terminal) {

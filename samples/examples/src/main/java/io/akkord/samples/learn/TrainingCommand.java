@@ -24,7 +24,8 @@ abstract class TrainingCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Sets the directory for the sample's data and for the subdirectory named model. Default: the directory of the run.")
+            description = "Sets the directory for the sample's data and for the subdirectory named model. Default: the"
+                    + " directory of the run.")
     private @Nullable Path out;
 
     @Mixin

@@ -38,7 +38,13 @@ import picocli.CommandLine.Option;
 /** Trains trees on processes that are killed. */
 @Command(
         name = "trees",
-        description = {"Trains tree ensembles while processes crash.", "A random forest and boosted trees are trained on two workers, and all processes are killed with SIGKILL during each training run.", "The exit code is 0 only if each kill interrupted training and each model has the same digest as a model trained in this JVM without kills."})
+        description = {
+            "Trains tree ensembles while processes crash.",
+            "A random forest and boosted trees are trained on two workers, and all processes are killed"
+                    + " with SIGKILL during each training run.",
+            "The exit code is 0 only if each kill interrupted training and each model has the same"
+                    + " digest as a model trained in this JVM without kills."
+        })
 public final class TreesCommand implements Callable<Integer> {
 
     private static final int WORKERS = 2;
@@ -55,7 +61,8 @@ public final class TreesCommand implements Callable<Integer> {
 
     @Option(
             names = "--kills",
-            description = "Sets how many times all processes are killed during each training run. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many times all processes are killed during each training run. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int kills;
 
     @Mixin

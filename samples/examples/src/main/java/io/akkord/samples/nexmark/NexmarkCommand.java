@@ -24,7 +24,11 @@ import picocli.CommandLine.Option;
 /** The Nexmark queries as a command. */
 @Command(
         name = "nexmark",
-        description = {"Runs the 23 Nexmark queries as a stream.", "Workers are killed during the run, and the results are compared with those of DuckDB.", "The exit code is 0 only if all queries return correct results."})
+        description = {
+            "Runs the 23 Nexmark queries as a stream.",
+            "Workers are killed during the run, and the results are compared with those of DuckDB.",
+            "The exit code is 0 only if all queries return correct results."
+        })
 public final class NexmarkCommand implements Callable<Integer> {
 
     /** With fewer events, some queries have no results to compare. */
@@ -32,10 +36,16 @@ public final class NexmarkCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--events", description = "Sets the total number of events, which describe people, auctions and bids. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--events",
+            description = "Sets the total number of events, which describe people, auctions and bids. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int events = 100_000;
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers = 2;
 
     @Option(names = "--kills", description = "Sets how many times a worker is killed. Default: ${DEFAULT-VALUE}.")

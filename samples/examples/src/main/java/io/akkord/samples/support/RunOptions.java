@@ -10,7 +10,11 @@ import picocli.CommandLine.Option;
 /** Options of every command that runs something: where it keeps its files, and in which form it answers. */
 public final class RunOptions {
 
-    @Option(names = "--runs-in", hidden = true, paramLabel = "DIR", description = "Sets the directory in which runs keep their files.")
+    @Option(
+            names = "--runs-in",
+            hidden = true,
+            paramLabel = "DIR",
+            description = "Sets the directory in which runs keep their files.")
     private @Nullable Path runsIn;
 
     @Option(names = "--json", description = "Prints the results as JSON, with one object per line.")

@@ -27,7 +27,11 @@ import picocli.CommandLine.Option;
 /** A skewed join on two small worker processes. */
 @Command(
         name = "large-join",
-        description = {"Joins skewed tables that do not fit in memory.", "The tables are larger than the memory of the two workers, and half of the rows have the same key.", "The exit code is 0 only if the result is correct."})
+        description = {
+            "Joins skewed tables that do not fit in memory.",
+            "The tables are larger than the memory of the two workers, and half of the rows have the" + " same key.",
+            "The exit code is 0 only if the result is correct."
+        })
 public final class LargeJoinCommand implements Callable<Integer> {
     private static final int WORKERS = 2;
     private static final int TIMES_THE_MEMORY = 4;
@@ -37,18 +41,21 @@ public final class LargeJoinCommand implements Callable<Integer> {
 
     @Option(
             names = "--working-megabytes",
-            description = "Sets the working memory of each worker in MiB, in addition to its heap of " + HEAP_MEGABYTES + " MiB. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the working memory of each worker in MiB, in addition to its heap of " + HEAP_MEGABYTES
+                    + " MiB. Default: ${DEFAULT-VALUE}.")
     private long working = 128;
 
     @Option(
             names = "--megabytes",
-            description = "Sets the combined size of the two tables, in MiB. Default: four times the total heap and working memory of the workers.")
+            description = "Sets the combined size of the two tables, in MiB. Default: four times the total heap and"
+                    + " working memory of the workers.")
     private @Nullable Long megabytes;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Sets the directory in which the input data is generated and kept. Default: a directory in .akkord/data.")
+            description = "Sets the directory in which the input data is generated and kept. Default: a directory in"
+                    + " .akkord/data.")
     private @Nullable Path data;
 
     @Mixin

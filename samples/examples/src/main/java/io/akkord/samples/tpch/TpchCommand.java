@@ -30,34 +30,55 @@ import picocli.CommandLine.Option;
 /** The queries of TPC-H on worker processes, beside plain DuckDB. */
 @Command(
         name = "tpch",
-        description = {"Runs the 22 TPC-H queries.", "Results and processor time are compared with single-threaded DuckDB on the same files. Processor time covers all processes and includes planning and compilation.", "The exit code is 0 only if all results are correct."})
+        description = {
+            "Runs the 22 TPC-H queries.",
+            "Results and processor time are compared with single-threaded DuckDB on the same files."
+                    + " Processor time covers all processes and includes planning and compilation.",
+            "The exit code is 0 only if all results are correct."
+        })
 public final class TpchCommand implements Callable<Integer> {
     private static final double LEAST_SCALE = 0.001;
 
     private final Terminal terminal;
 
-    @Option(names = "--scale", description = "Sets the scale factor. A factor of 1 generates six million line items. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--scale",
+            description = "Sets the scale factor. A factor of 1 generates six million line items. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private double scale = 1;
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--kills", description = "Sets the number of queries during which all processes are killed. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--kills",
+            description =
+                    "Sets the number of queries during which all processes are killed. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
-    @Option(names = "--warm", description = "Sets how many times all queries run before the measurement. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm",
+            description = "Sets how many times all queries run before the measurement. Default: ${DEFAULT-VALUE}.")
     private int warm;
 
-    @Option(names = "--only", split = ",", paramLabel = "NUMBER", description = "Selects queries by number. Default: all.")
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "NUMBER",
+            description = "Selects queries by number. Default: all.")
     private List<Integer> only = IntStream.rangeClosed(1, Tpch.QUERIES).boxed().toList();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Sets the directory in which the input data is generated and kept. Default: a directory in .akkord/data.")
+            description = "Sets the directory in which the input data is generated and kept. Default: a directory in"
+                    + " .akkord/data.")
     private @Nullable Path data;
 
-    @Option(names = "--partition-bytes", description = "Sets the number of bytes that each task reads. Default: the default partition size of tables.")
+    @Option(
+            names = "--partition-bytes",
+            description = "Sets the number of bytes that each task reads. Default: the default partition size of"
+                    + " tables.")
     private @Nullable Long partitionBytes;
 
     @Option(

@@ -26,15 +26,24 @@ import picocli.CommandLine.Option;
 /** The word count as a command. */
 @Command(
         name = "words",
-        description = {"Counts the words in a directory of text files.", "The sample runs in this JVM or on an existing cluster. Workers read the files directly, so the directory must have the same path on every worker's machine."})
+        description = {
+            "Counts the words in a directory of text files.",
+            "The sample runs in this JVM or on an existing cluster. Workers read the files directly, so"
+                    + " the directory must have the same path on every worker's machine."
+        })
 public final class WordsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--in", paramLabel = "DIR", description = "Specifies the input directory. Default: the bundled sample texts.")
+    @Option(
+            names = "--in",
+            paramLabel = "DIR",
+            description = "Specifies the input directory. Default: the bundled sample texts.")
     private @Nullable Path in;
 
-    @Option(names = "--top", description = "Sets how many of the most frequent words are printed. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--top",
+            description = "Sets how many of the most frequent words are printed. Default: ${DEFAULT-VALUE}.")
     private int top = 10;
 
     @Option(

@@ -30,7 +30,13 @@ import picocli.CommandLine.Parameters;
 /** Runs a recorded workflow as a command. */
 @Command(
         name = "run-workflow",
-        description = {"Runs a workflow file with synthetic tasks.", "The tasks run on worker processes and imitate the recorded run times and result sizes, which can be scaled. The supported formats are WfFormat 1.4 and 1.5, Standard Task Graph, and Dask-style graphs.", "The exit code is 0 only if all results are correct."})
+        description = {
+            "Runs a workflow file with synthetic tasks.",
+            "The tasks run on worker processes and imitate the recorded run times and result sizes,"
+                    + " which can be scaled. The supported formats are WfFormat 1.4 and 1.5, Standard Task Graph,"
+                    + " and Dask-style graphs.",
+            "The exit code is 0 only if all results are correct."
+        })
 public final class RunWorkflowCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -41,22 +47,29 @@ public final class RunWorkflowCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
-    @Option(names = "--scale", description = "Multiplies run times and result sizes by this factor. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--scale",
+            description = "Multiplies run times and result sizes by this factor. Default: ${DEFAULT-VALUE}.")
     private double scale = 0.01;
 
-    @Option(names = "--file-scale", description = "Multiplies result sizes by this factor instead. Default: the value of --scale.")
+    @Option(
+            names = "--file-scale",
+            description = "Multiplies result sizes by this factor instead. Default: the value of --scale.")
     private @Nullable Double fileScale;
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--slots", description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets the number of tasks that each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 1;
 
     @Option(
             names = "--work",
             paramLabel = "HOW",
-            description = "Selects how tasks spend their run time. With compute, the default, they keep a processor busy. With sleep, they wait, which imitates a machine with enough processors.")
+            description = "Selects how tasks spend their run time. With compute, the default, they keep a processor"
+                    + " busy. With sleep, they wait, which imitates a machine with enough processors.")
     private Work.Pace pace = Work.Pace.COMPUTE;
 
     @Option(names = "--hints", description = "Passes the run times and result sizes to the scheduler in advance.")

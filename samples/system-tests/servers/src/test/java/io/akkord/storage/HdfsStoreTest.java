@@ -39,7 +39,8 @@ class HdfsStoreTest extends ServerContract {
     void aFileCannotReplaceAFolder() throws IOException {
         write("d/a", "x");
 
-        assertThatThrownBy(() -> write("d", "y")).hasMessageContainingAll("/d must both be directories", "rejects the request");
+        assertThatThrownBy(() -> write("d", "y"))
+                .hasMessageContainingAll("/d must both be directories", "rejects the request");
         assertThat(everything()).hasSize(1);
     }
 

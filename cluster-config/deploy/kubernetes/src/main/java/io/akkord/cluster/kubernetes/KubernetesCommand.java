@@ -19,14 +19,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Adds {@code akkord scale kubernetes}. */
-@Command(name = "kubernetes", description = {"Scales the workers' Kubernetes deployment.", "The command must run in a pod in the deployment's namespace. The Helm chart adds such a pod when scaler.enabled is true."})
+@Command(
+        name = "kubernetes",
+        description = {
+            "Scales the workers' Kubernetes deployment.",
+            "The command must run in a pod in the deployment's namespace. The Helm chart adds such a pod"
+                    + " when scaler.enabled is true."
+        })
 public final class KubernetesCommand extends ScaleCommand {
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final CompletableFuture<Integer> end = new CompletableFuture<>();
 
-    @Option(names = "--deployment", required = true, paramLabel = "NAME", description = "Names the Kubernetes deployment that runs the workers, such as akkord-worker.")
+    @Option(
+            names = "--deployment",
+            required = true,
+            paramLabel = "NAME",
+            description = "Names the Kubernetes deployment that runs the workers, such as akkord-worker.")
     private String deployment = "";
 
     @Override
@@ -41,7 +51,9 @@ public final class KubernetesCommand extends ScaleCommand {
         }
         NodePlan plan = SettingsReader.read(ConfigLayers.forProfile(pool.config(), "client"));
         if (!plan.discovers()) {
-            throw new SettingsException("akkord.discovery.method is none, so workers cannot be matched to their pods. Run this command with the settings of the cluster's pods, as the chart does with scaler.enabled");
+            throw new SettingsException(
+                    "akkord.discovery.method is none, so workers cannot be matched to their pods. Run this"
+                            + " command with the settings of the cluster's pods, as the chart does with scaler.enabled");
         }
         Pod own = new Pod(plan.config(), System::getenv);
         Scaler scaler =

@@ -56,8 +56,9 @@ final class Pod {
     private String variable(String name, String advice) {
         String value = environment.apply(name);
         if (value == null || value.isBlank()) {
-            throw new SettingsException("this process is configured to run in a Kubernetes pod, but the environment variable "
-                    + name + " is not set. " + advice);
+            throw new SettingsException(
+                    "this process is configured to run in a Kubernetes pod, but the environment variable " + name
+                            + " is not set. " + advice);
         }
         return value;
     }
@@ -67,8 +68,8 @@ final class Pod {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw new SettingsException("this process is configured to run in a Kubernetes pod, but " + file + " (" + SETTINGS
-                    + "." + key + ") cannot be read. Let the pod mount the token of its service account");
+            throw new SettingsException("this process is configured to run in a Kubernetes pod, but " + file + " ("
+                    + SETTINGS + "." + key + ") cannot be read. Let the pod mount the token of its service account");
         }
     }
 }

@@ -39,10 +39,14 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
             names = "--max",
             required = true,
             paramLabel = "N",
-            description = "Sets the maximum number of workers, including workers that are starting or leaving. With 0, the command drains every worker once it is idle and then exits.")
+            description = "Sets the maximum number of workers, including workers that are starting or leaving. With 0,"
+                    + " the command drains every worker once it is idle and then exits.")
     private int maximum;
 
-    @Option(names = "--min", paramLabel = "N", description = "Sets the number of workers that keep running when there is no work. Default: 0.")
+    @Option(
+            names = "--min",
+            paramLabel = "N",
+            description = "Sets the number of workers that keep running when there is no work. Default: 0.")
     private int minimum;
 
     @Option(
@@ -63,13 +67,15 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
             names = "--start-timeout",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Stops a worker that has been running for this long without joining the cluster. Default: 5m.")
+            description =
+                    "Stops a worker that has been running for this long without joining the cluster. Default: 5m.")
     private Duration startTimeout = Duration.ofMinutes(5);
 
     @Option(
             names = "--pool",
             paramLabel = "NAME",
-            description = "Names the pool of workers that this scaler manages. Only one scaler of a pool is active at a time. Default: the name of the subcommand, such as local.")
+            description = "Names the pool of workers that this scaler manages. Only one scaler of a pool is active at"
+                    + " a time. Default: the name of the subcommand, such as local.")
     private String pool = name();
 
     @Mixin

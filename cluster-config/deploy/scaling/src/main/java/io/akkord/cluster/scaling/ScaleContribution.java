@@ -10,7 +10,11 @@ import picocli.CommandLine.Spec;
 /** Adds {@code akkord scale}, with the kinds that modules contribute below it. */
 @Command(
         name = ScaleCommand.GROUP,
-        description = {"Adds and removes workers as the load changes.", "The scaler starts workers when graphs have work for them and drains workers that are idle. The subcommand selects the platform on which the workers run."})
+        description = {
+            "Adds and removes workers as the load changes.",
+            "The scaler starts workers when graphs have work for them and drains workers that are idle."
+                    + " The subcommand selects the platform on which the workers run."
+        })
 public final class ScaleContribution implements CommandContribution, Runnable {
 
     @Spec

@@ -89,7 +89,8 @@ final class ScalingLoop {
             long decided = AwakeClock.nanoTime();
             guard.get();
             if (AwakeClock.isOver(STALE, decided)) {
-                log.note("the cluster was slow to answer, so the scaler checks the load again before it changes anything");
+                log.note("the cluster was slow to answer, so the scaler checks the load again before it changes"
+                        + " anything");
                 policy.withdraw(decision);
                 return;
             }

@@ -25,7 +25,8 @@ import picocli.CommandLine;
 /** The command line of a pool's workers, for platforms that run commands. It is checked before any is started. */
 public final class WorkerCommand {
     /** What the help of such a kind says of its parameters. */
-    public static final String OPTIONS = "Passes these \"akkord node\" options to each worker, such as --slots 4. Write them after --.";
+    public static final String OPTIONS =
+            "Passes these \"akkord node\" options to each worker, such as --slots 4. Write them after --.";
 
     private static final String SLOTS = "akkord.worker.slots";
     private static final String LEAVE_TIMEOUT = "akkord.worker.leave-timeout";

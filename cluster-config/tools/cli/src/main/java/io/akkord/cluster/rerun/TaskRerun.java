@@ -173,7 +173,8 @@ public final class TaskRerun {
         int answer = call == CallTable.NONE ? CallTable.NONE : run.calls().answer(call);
         if (answer == CallTable.NONE || !isStored(answer)) {
             throw new InputsGoneException("task " + graph.key(called.task()) + " computes tasks for which graph " + id
-                    + " has no result: they failed, or were not requested in the recorded run; rerun the failed task instead");
+                    + " has no result: they failed, or were not requested in the recorded run; rerun the"
+                    + " failed task instead");
         }
         return codec.decode(bytesOf(answer));
     }

@@ -22,7 +22,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "console",
-        description = {"Serves the web console.", "The console shows graphs while they run and at any point in their history. With --cluster it shows a running cluster, and otherwise it reads a journal that is not in use. Press Ctrl-C to stop it."})
+        description = {
+            "Serves the web console.",
+            "The console shows graphs while they run and at any point in their history. With --cluster"
+                    + " it shows a running cluster, and otherwise it reads a journal that is not in use. Press"
+                    + " Ctrl-C to stop it."
+        })
 final class ConsoleCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -30,15 +35,22 @@ final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     private final JournalSource journal = new JournalSource();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Listens on this port of 127.0.0.1. Default: a free port.")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Listens on this port of 127.0.0.1. Default: a free port.")
     private int port;
 
-    @Option(names = "--images", paramLabel = "DIR", description = "Shows the newest small PNG and JPEG files from this directory on a graph's overview page.")
+    @Option(
+            names = "--images",
+            paramLabel = "DIR",
+            description = "Shows the newest small PNG and JPEG files from this directory on a graph's overview page.")
     private @Nullable Path images;
 
     @Option(
             names = "--full-access",
-            description = "Lets anyone with the printed address also read values and logs, and act on graphs with this command's permissions.")
+            description = "Lets anyone with the printed address also read values and logs, and act on graphs with this"
+                    + " command's permissions.")
     private boolean fullAccess;
 
     ConsoleCommand(CommandContext context) {

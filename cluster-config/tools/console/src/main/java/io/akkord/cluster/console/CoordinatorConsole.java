@@ -13,7 +13,8 @@ public final class CoordinatorConsole implements ConsoleRoutes.Provider {
     @Override
     public ConsoleRoutes open(NodeStatus vitals) {
         RunningCluster cluster = new RunningCluster(() -> vitals.life()
-                .orElseThrow(() -> new ClusterUnavailableException("this coordinator is not currently a member of a cluster"))
+                .orElseThrow(() ->
+                        new ClusterUnavailableException("this coordinator is not currently a member of a cluster"))
                 .runtime()
                 .session());
         return Site.asGuest(cluster, Optional.empty());

@@ -11,7 +11,11 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "report",
-        description = {"Writes an HTML report about a graph.", "The report is a single file with the graph's console pages, and it opens without a server or a network."})
+        description = {
+            "Writes an HTML report about a graph.",
+            "The report is a single file with the graph's console pages, and it opens without a server"
+                    + " or a network."
+        })
 final class ReportCommand extends FileCommand {
 
     ReportCommand(CommandContext context) {

@@ -19,7 +19,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "top",
-        description = {"Shows the live activity of a cluster in the terminal.", "The view lists unfinished graphs, the busiest nodes and running tasks. In a terminal it refreshes until you press Ctrl-C, and otherwise it is printed once."})
+        description = {
+            "Shows the live activity of a cluster in the terminal.",
+            "The view lists unfinished graphs, the busiest nodes and running tasks. In a terminal it"
+                    + " refreshes until you press Ctrl-C, and otherwise it is printed once."
+        })
 final class TopCommand implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -33,7 +37,10 @@ final class TopCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--rows", paramLabel = "N", description = "Sets the maximum number of rows in each table. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rows",
+            paramLabel = "N",
+            description = "Sets the maximum number of rows in each table. Default: ${DEFAULT-VALUE}.")
     private int rows = 5;
 
     @Option(names = "--once", description = "Prints the view once and exits, even in a terminal.")

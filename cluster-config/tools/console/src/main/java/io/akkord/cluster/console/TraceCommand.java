@@ -15,7 +15,12 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** In the trace event format of Chromium: a process for each worker, a thread for each of its lanes. */
-@Command(name = "trace", description = {"Writes a graph's timeline as a Perfetto trace.", "The trace shows when and on which worker each task ran."})
+@Command(
+        name = "trace",
+        description = {
+            "Writes a graph's timeline as a Perfetto trace.",
+            "The trace shows when and on which worker each task ran."
+        })
 final class TraceCommand extends FileCommand {
 
     TraceCommand(CommandContext context) {

@@ -78,7 +78,8 @@ class HealthTest {
         try (HttpPort open = HttpPort.open(HttpSettings.read(plan.config()).orElseThrow(), plan, vitals)) {
             Port port = Port.plain(open.url());
             assertThat(port.get("/health/live")).isEqualTo(new Port.Answer(200, "{\"live\":true}\n"));
-            assertThat(port.get("/health/ready").body()).contains("\"failing\":[\"joined\"", "it is trying to join [127.0.0.1:1]");
+            assertThat(port.get("/health/ready").body())
+                    .contains("\"failing\":[\"joined\"", "it is trying to join [127.0.0.1:1]");
             assertThat(port.get("/metrics").body()).contains("akkord_check_failing{check=\"joined\"} 1.0");
 
             vitals.endsWith(CompletableFuture.failedFuture(new AkkordException("no coordinator")));

@@ -10,7 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The launcher's jars in their order, which a wildcard would lose. */
-@Command(name = "classpath", description = {"Prints the class path of Akkord's jars.", "Use this class path to compile and run a program without Maven."})
+@Command(
+        name = "classpath",
+        description = {
+            "Prints the class path of Akkord's jars.",
+            "Use this class path to compile and run a program without Maven."
+        })
 final class ClassPathCommand implements Callable<Integer> {
 
     private final Terminal terminal;

@@ -87,7 +87,8 @@ public final class StreamCommand implements Runnable {
 
         void sayIfWithoutWorker(ClusterAccess access) {
             if (access.admin().nodes().stream().allMatch(node -> node.worker().isEmpty())) {
-                terminal.say("The cluster has no worker. This command waits for one; press Ctrl-C to withdraw the request.");
+                terminal.say("The cluster has no worker. This command waits for one; press Ctrl-C to withdraw the"
+                        + " request.");
             }
         }
 
@@ -115,7 +116,10 @@ public final class StreamCommand implements Runnable {
 
     @Command(
             name = "status",
-            description = {"Shows the state and the metrics of a stream.", "If the stream has stopped or is waiting, the output includes the reason."})
+            description = {
+                "Shows the state and the metrics of a stream.",
+                "If the stream has stopped or is waiting, the output includes the reason."
+            })
     private static final class Status extends OnStream {
         Status(CommandContext context) {
             super(context);
@@ -128,7 +132,12 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "pause", description = {"Pauses a stream.", "The stream keeps its offsets and its state, and continues after \"akkord stream resume\"."})
+    @Command(
+            name = "pause",
+            description = {
+                "Pauses a stream.",
+                "The stream keeps its offsets and its state, and continues after \"akkord stream resume\"."
+            })
     private static final class Pause extends OnStream {
         Pause(CommandContext context) {
             super(context);
@@ -141,7 +150,12 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "resume", description = {"Resumes a paused or failed stream.", "The stream keeps the code and the options with which it was started."})
+    @Command(
+            name = "resume",
+            description = {
+                "Resumes a paused or failed stream.",
+                "The stream keeps the code and the options with which it was started."
+            })
     private static final class Resume extends OnStream {
         @Option(
                 names = "--accept-data-loss",
@@ -164,7 +178,12 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "rewind", description = {"Reprocesses a stream from an earlier event time.", "The stream discards its state and writes all results from that time onward again."})
+    @Command(
+            name = "rewind",
+            description = {
+                "Reprocesses a stream from an earlier event time.",
+                "The stream discards its state and writes all results from that time onward again."
+            })
     private static final class Rewind extends OnStream {
         @Option(
                 names = "--to",
@@ -186,7 +205,12 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "delete", description = {"Stops a stream and deletes its offsets and its state.", "The output that the stream has written is kept."})
+    @Command(
+            name = "delete",
+            description = {
+                "Stops a stream and deletes its offsets and its state.",
+                "The output that the stream has written is kept."
+            })
     private static final class Delete extends OnStream {
         Delete(CommandContext context) {
             super(context);

@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 
 /** Touches the classes that every start needs; the launcher archives them, which halves the time of later starts. */
-@Command(name = "warm-up", hidden = true, description = "Loads the classes that other commands need, so that they start faster.")
+@Command(
+        name = "warm-up",
+        hidden = true,
+        description = "Loads the classes that other commands need, so that they start faster.")
 final class WarmUpCommand implements Callable<Integer> {
 
     private static final int TASKS = 100;

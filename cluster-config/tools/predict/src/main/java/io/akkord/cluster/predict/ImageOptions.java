@@ -18,32 +18,38 @@ final class ImageOptions {
     @Option(
             names = "--preprocessing",
             paramLabel = "imagenet|plain",
-            description =
-                    "Select the preprocessing for an ONNX image model: imagenet crops and normalizes images, and plain stretches them and uses pixel values from 0 to 1."
-                            + " The default is imagenet if the model accepts color images and outputs logits.")
+            description = "Select the preprocessing for an ONNX image model: imagenet crops and normalizes"
+                    + " images, and plain stretches them and uses pixel values from 0 to 1."
+                    + " The default is imagenet if the model accepts color images and outputs logits.")
     private @Nullable String preset;
 
     @Option(
             names = "--mean",
             split = ",",
             paramLabel = "NUMBER",
-            description = "Subtract this mean from the pixel values, which range from 0 to 1. Specify one number, or one per channel. This option requires --std.")
+            description = "Subtract this mean from the pixel values, which range from 0 to 1. Specify one number, or"
+                    + " one per channel. This option requires --std.")
     private List<Double> means = new ArrayList<>();
 
-    @Option(names = "--std", split = ",", paramLabel = "NUMBER", description = "Divide the pixel values by this standard deviation after subtracting --mean.")
+    @Option(
+            names = "--std",
+            split = ",",
+            paramLabel = "NUMBER",
+            description = "Divide the pixel values by this standard deviation after subtracting --mean.")
     private List<Double> deviations = new ArrayList<>();
 
     @Option(
             names = "--resize",
             paramLabel = "PIXELS",
-            description = "Resize the shorter side of each image to this length before cropping the center. A value of 0 stretches the entire image instead.")
+            description = "Resize the shorter side of each image to this length before cropping the center. A value of"
+                    + " 0 stretches the entire image instead.")
     private @Nullable Integer resize;
 
     @Option(
             names = "--crop",
             paramLabel = "PIXELS",
-            description =
-                    "Set the side length of the square image that the network receives. The default is the model's input size, or 224 if that size is dynamic.")
+            description = "Set the side length of the square image that the network receives. The default is the"
+                    + " model's input size, or 224 if that size is dynamic.")
     private @Nullable Integer crop;
 
     boolean isGiven() {
@@ -68,7 +74,8 @@ final class ImageOptions {
                 isGiven()
                         ? describe(chosen)
                         : "assumed: " + describe(chosen)
-                                + "; if the network was trained differently, use --preprocessing, --resize, --crop, --mean or --std");
+                                + "; if the network was trained differently, use --preprocessing, --resize,"
+                                + " --crop, --mean or --std");
         return ready;
     }
 

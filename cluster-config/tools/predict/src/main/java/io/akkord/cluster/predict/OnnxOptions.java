@@ -45,7 +45,8 @@ final class OnnxOptions {
             names = "--features",
             split = ",",
             paramLabel = "COLUMN",
-            description = "List the input columns of an ONNX model in the model's order, with numeric columns before string columns.")
+            description = "List the input columns of an ONNX model in the model's order, with numeric columns before"
+                    + " string columns.")
     private List<String> features = new ArrayList<>();
 
     /**

@@ -29,7 +29,9 @@ import picocli.CommandLine.Parameters;
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
             "Apply a saved model to a table, an array or images.",
-            "The result contains the input rows in their original order, with an added prediction column. Features are matched to columns by name. For example, run: akkord predict MODEL rows.csv"
+            "The result contains the input rows in their original order, with an added prediction"
+                    + " column. Features are matched to columns by name. For example, run: akkord predict MODEL"
+                    + " rows.csv"
         })
 final class PredictCommand implements Callable<Integer> {
 
@@ -47,14 +49,16 @@ final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "Specify the path or URL of a saved model's directory, an .onnx file, or a LightGBM text file.")
+            description = "Specify the path or URL of a saved model's directory, an .onnx file, or a LightGBM text"
+                    + " file.")
     private String place = "";
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description =
-                    "Specify the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an .npy file, an image, or a directory of images. To set reader options, pass read_csv('FILE', OPTION = VALUE).")
+            description = "Specify the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an"
+                    + " .npy file, an image, or a directory of images. To set reader options, pass"
+                    + " read_csv('FILE', OPTION = VALUE).")
     private String file = "";
 
     @Option(names = "--probabilities", description = "Add a column with the probability of each class.")

@@ -31,8 +31,8 @@ final class Interpreter implements AutoCloseable {
     static void requireValues(List<Integer> placeholders, List<String> values) {
         for (int each : placeholders) {
             if (each >= values.size()) {
-                throw new SettingsException(
-                        "{" + each + "} has no value; pass one --value for each placeholder, in order, starting with {0}");
+                throw new SettingsException("{" + each
+                        + "} has no value; pass one --value for each placeholder, in order, starting with {0}");
             }
         }
     }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads statements from a person, with line editing and history. Ctrl-C drops what is typed, or cancels what runs. */
 final class Prompt {
 
-    private static final String GREETING = "End a statement with a semicolon. Type help to list the statements, or press Ctrl-D to exit.";
+    private static final String GREETING =
+            "End a statement with a semicolon. Type help to list the statements, or press Ctrl-D to exit.";
     private static final Set<String> HELP = Set.of("help", ".help", "\\?");
     private static final Set<String> EXIT = Set.of("exit", "quit", ".exit", ".quit", "\\q");
 

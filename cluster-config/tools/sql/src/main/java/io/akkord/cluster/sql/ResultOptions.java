@@ -23,13 +23,15 @@ public final class ResultOptions {
     @Option(
             names = "--rows",
             paramLabel = "N",
-            description = "Show at most N rows in table output. The default is " + SHOWN_ROWS + ". CSV and JSON output always includes all rows.")
+            description = "Show at most N rows in table output. The default is " + SHOWN_ROWS
+                    + ". CSV and JSON output always includes all rows.")
     private @Nullable Integer rows;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the result atomically to a file or URL. The extension selects the format: .parquet, .csv, .tsv, .json or .jsonl. Append .gz, .zst, .bz2 or .xz to compress a text format.")
+            description = "Write the result atomically to a file or URL. The extension selects the format: .parquet,"
+                    + " .csv, .tsv, .json or .jsonl. Append .gz, .zst, .bz2 or .xz to compress a text format.")
     private @Nullable String out;
 
     @Option(names = "--overwrite", description = "Replace the output file if it already exists.")
@@ -40,7 +42,8 @@ public final class ResultOptions {
             throw new SettingsException("--csv and --json cannot be combined; use one of them");
         } else if (rows != null && (csv || json)) {
             throw new SettingsException(
-                    "--rows applies only to table output, because CSV and JSON include all rows; omit it, or use LIMIT in the query");
+                    "--rows applies only to table output, because CSV and JSON include all rows; omit it,"
+                            + " or use LIMIT in the query");
         } else if (rows != null && rows < 0) {
             throw new SettingsException("--rows is " + rows + "; it must not be negative");
         }
@@ -60,8 +63,8 @@ public final class ResultOptions {
             throw new SettingsException("--out: " + unknown.getMessage());
         }
         if ((csv && named != OutputFormat.CSV) || (json && named != OutputFormat.JSON)) {
-            throw new SettingsException(
-                    "--out " + file + " is " + named + " according to its extension; omit " + (csv ? "--csv" : "--json"));
+            throw new SettingsException("--out " + file + " is " + named + " according to its extension; omit "
+                    + (csv ? "--csv" : "--json"));
         }
     }
 

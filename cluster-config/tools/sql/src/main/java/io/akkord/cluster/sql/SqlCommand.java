@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
             "Run SQL on files: akkord sql \"select city, sum(price) from 'sales/*.csv' group by city\"",
-            "Without SQL or --file, the command reads statements from standard input, or opens an interactive prompt on a terminal."
+            "Without SQL or --file, the command reads statements from standard input, or opens an"
+                    + " interactive prompt on a terminal."
         })
 final class SqlCommand implements Callable<Integer> {
 
@@ -37,7 +38,10 @@ final class SqlCommand implements Callable<Integer> {
     @Mixin
     private final ResultOptions results = new ResultOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "SQL", description = "Run this query, or several statements separated by semicolons.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SQL",
+            description = "Run this query, or several statements separated by semicolons.")
     private @Nullable String sql;
 
     @Option(
@@ -49,7 +53,8 @@ final class SqlCommand implements Callable<Integer> {
     @Option(
             names = "--value",
             paramLabel = "TEXT",
-            description = "Bind a value to the placeholder {0}. Repeat the option for {1}, {2} and so on. Values are never interpreted as SQL.")
+            description = "Bind a value to the placeholder {0}. Repeat the option for {1}, {2} and so on. Values are"
+                    + " never interpreted as SQL.")
     private List<String> values = new ArrayList<>();
 
     SqlCommand(CommandContext context) {

@@ -30,7 +30,8 @@ public final class TableStages implements Stages {
                             + Redaction.text(task.stage().select()))
                     : Optional.empty();
         } catch (UndecodableException | NotAllowedException e) {
-            return Optional.of("-- not shown, because it refers to classes of the program; explain() of the table shows it");
+            return Optional.of(
+                    "-- not shown, because it refers to classes of the program; explain() of the table shows it");
         }
     }
 }

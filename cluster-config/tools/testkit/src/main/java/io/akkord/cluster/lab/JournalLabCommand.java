@@ -16,15 +16,26 @@ import picocli.CommandLine.Option;
 /** Shows what becomes of journals with faults. */
 @Command(
         name = "lab",
-        description = {"Tests whether damage to a journal is detected.", "The command injects one fault into each of many journals and then reads them.", "The exit code is 0 only if every history is intact, is a prefix with all acknowledged events, or is reported as damaged at a known position."})
+        description = {
+            "Tests whether damage to a journal is detected.",
+            "The command injects one fault into each of many journals and then reads them.",
+            "The exit code is 0 only if every history is intact, is a prefix with all acknowledged"
+                    + " events, or is reported as damaged at a known position."
+        })
 final class JournalLabCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--mutants", paramLabel = "N", description = "Sets the number of journals to damage. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--mutants",
+            paramLabel = "N",
+            description = "Sets the number of journals to damage. Default: ${DEFAULT-VALUE}.")
     private int mutants = 2000;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Sets the random seed for the faults. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Sets the random seed for the faults. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
     @Option(names = "--json", description = "Prints one JSON object for each failure, followed by a summary object.")

@@ -37,8 +37,9 @@ public final class TallSkinny {
     public static TallSkinny of(Node matrix) {
         long[] shape = matrix.chunks().shape();
         if (shape.length != 2 || shape[0] < shape[1]) {
-            throw new IllegalArgumentException("qr requires a matrix with at least as many rows as columns; this array has"
-                    + " shape " + Shapes.text(shape) + "; transpose it, or use svdCompressed");
+            throw new IllegalArgumentException(
+                    "qr requires a matrix with at least as many rows as columns; this array has" + " shape "
+                            + Shapes.text(shape) + "; transpose it, or use svdCompressed");
         }
         Node doubles = Expressions.cast(matrix, DType.DOUBLE);
         int columns = Math.toIntExact(shape[1]);

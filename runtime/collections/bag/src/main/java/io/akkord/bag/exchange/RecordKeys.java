@@ -29,9 +29,9 @@ final class RecordKeys {
     /** The compiler makes the implicit one final. */
     private static void requireImplicitEquals(Class<?> type) throws NoSuchMethodException {
         if (!Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers())) {
-            throw new IllegalArgumentException(
-                    "the record " + type.getName()
-                            + " overrides equals, and cannot be a key or a part of one; use the fields that it compares as the key");
+            throw new IllegalArgumentException("the record " + type.getName()
+                    + " overrides equals, and cannot be a key or a part of one; use the fields that"
+                    + " it compares as the key");
         }
     }
 

@@ -42,8 +42,8 @@ public record LineWriter<T>(Syntax syntax, Compression compression, int firstPar
                 }
             } catch (CharacterCodingException e) {
                 throw new IOException(
-                        "a record of " + name
-                                + " has half of a surrogate pair, which UTF-8 cannot hold; split strings only between code points",
+                        "a record of " + name + " has half of a surrogate pair, which UTF-8 cannot hold; split strings"
+                                + " only between code points",
                         e);
             }
         }));

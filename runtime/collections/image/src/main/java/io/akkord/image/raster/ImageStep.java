@@ -44,7 +44,11 @@ public sealed interface ImageStep {
     record Brightness(double factor) implements ImageStep {
         /** Creates a step, requiring a finite, non-negative factor. */
         public Brightness {
-            require(factor >= 0 && factor <= Double.MAX_VALUE, "brightness factor", factor, "a finite number of 0 or more");
+            require(
+                    factor >= 0 && factor <= Double.MAX_VALUE,
+                    "brightness factor",
+                    factor,
+                    "a finite number of 0 or more");
         }
     }
 
@@ -56,7 +60,11 @@ public sealed interface ImageStep {
     record Contrast(double factor) implements ImageStep {
         /** Creates a step, requiring a finite, non-negative factor. */
         public Contrast {
-            require(factor >= 0 && factor <= Double.MAX_VALUE, "contrast factor", factor, "a finite number of 0 or more");
+            require(
+                    factor >= 0 && factor <= Double.MAX_VALUE,
+                    "contrast factor",
+                    factor,
+                    "a finite number of 0 or more");
         }
     }
 

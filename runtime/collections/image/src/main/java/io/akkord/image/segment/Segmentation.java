@@ -30,8 +30,9 @@ public sealed interface Segmentation {
         /** Creates the settings, requiring a non-negative gradient and a positive area. */
         public Watershed {
             if (!(flat >= 0) || leastArea < 1) {
-                throw new IllegalArgumentException("the gradient of flat parts is " + flat + " and their minimum area is "
-                        + leastArea + "; use a gradient of 0 or more and an area of 1 or more");
+                throw new IllegalArgumentException(
+                        "the gradient of flat parts is " + flat + " and their minimum area is " + leastArea
+                                + "; use a gradient of 0 or more and an area of 1 or more");
             }
         }
 

@@ -36,8 +36,9 @@ public final class StepRadius {
     /** Throws {@link IllegalArgumentException} for a step whose result at a pixel may depend on any other, or that moves it. */
     public static void requireLocal(ImageStep step) {
         if (step instanceof ImageStep.Canny || step instanceof ImageStep.Otsu) {
-            throw new IllegalArgumentException(
-                    "the step " + step + " needs the whole image, but this image is chunked: edges can cross chunks, and Otsu's level depends on all pixels. Use a fixed or adaptive threshold");
+            throw new IllegalArgumentException("the step " + step
+                    + " needs the whole image, but this image is chunked: edges can cross chunks, and Otsu's"
+                    + " level depends on all pixels. Use a fixed or adaptive threshold");
         }
         boolean moves = step instanceof ImageStep.Resize
                 || step instanceof ImageStep.Crop

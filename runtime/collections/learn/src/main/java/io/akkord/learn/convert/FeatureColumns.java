@@ -40,9 +40,9 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
                         !isNumber(column) && !isText(column) && timeType(column).isEmpty())
                 .findFirst()
                 .ifPresent(column -> {
-                    throw new LearnException(
-                            "the column " + Sql.name(column.name()) + " is a " + column.type()
-                                    + ", and only numbers, booleans, dates, times and strings can be features; leave it out, or convert it to a supported type");
+                    throw new LearnException("the column " + Sql.name(column.name()) + " is a " + column.type()
+                            + ", and only numbers, booleans, dates, times and strings can be"
+                            + " features; leave it out, or convert it to a supported type");
                 });
         Map<Boolean, List<Integer>> split =
                 some.stream().collect(Collectors.partitioningBy(place -> isText(all.get(place))));
@@ -54,8 +54,9 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
         List<String> names = Names.of(all);
         boolean byOrder = wanted.names().isEmpty() && Names.indexOf(wanted.name(0), names) < 0 && wanted.width() > 0;
         if (byOrder && all.size() != wanted.width()) {
-            throw new LearnException("the model takes " + wanted.width() + " numbers that have no names, and there are "
-                    + all.size() + " columns; provide only the feature columns in order, or name them x0, x1 and so on");
+            throw new LearnException(
+                    "the model takes " + wanted.width() + " numbers that have no names, and there are " + all.size()
+                            + " columns; provide only the feature columns in order, or name them x0, x1 and so on");
         }
         List<Integer> numbers =
                 byOrder ? IntStream.range(0, all.size()).boxed().toList() : places(wanted.numbers(), names);

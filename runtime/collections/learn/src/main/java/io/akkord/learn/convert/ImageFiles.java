@@ -69,8 +69,8 @@ public final class ImageFiles {
         List<StoredFile> images =
                 seen.stream().filter(file -> Images.isImage(file.name())).toList();
         if (images.isEmpty()) {
-            throw new LearnException(
-                    "there is no image in or below " + folder + "; specify a directory with files such as .jpg or .png");
+            throw new LearnException("there is no image in or below " + folder
+                    + "; specify a directory with files such as .jpg or .png");
         }
         seen.stream()
                 .filter(file -> !Images.isImage(file.name()))

@@ -132,7 +132,8 @@ final class Spellings {
 
     static LearnException lost(String column, String finding) {
         return new LearnException("the column " + Sql.name(column) + " " + finding
-                + ", but the model expects a string, whose spelling matters; read it as a string, for example with the option types = {"
+                + ", but the model expects a string, whose spelling matters; read it as a string, for"
+                + " example with the option types = {"
                 + Sql.text(column) + ": 'VARCHAR'}");
     }
 }

@@ -161,7 +161,8 @@ public record Dataset(
 
     private List<Task<Examples>> dealt(List<Task<Examples>> all, int piles, long seed) {
         if (piles < 1 || piles > count()) {
-            throw new LearnException(count() + " rows cannot be divided into " + piles + " shards; give 1 to " + count());
+            throw new LearnException(
+                    count() + " rows cannot be divided into " + piles + " shards; give 1 to " + count());
         }
         if (piles == 1) {
             return List.of(joined(all));
@@ -213,8 +214,7 @@ public record Dataset(
      */
     public List<Split> folds(int folds, long seed) {
         if (folds < 2 || folds > count()) {
-            throw new LearnException(
-                    "cannot create " + folds + " folds of " + count() + " rows; give 2 to " + count());
+            throw new LearnException("cannot create " + folds + " folds of " + count() + " rows; give 2 to " + count());
         }
         if (splitKey().isPresent()) {
             return splitKey().get().folds(this, folds, seed);

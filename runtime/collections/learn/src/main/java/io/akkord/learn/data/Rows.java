@@ -78,9 +78,9 @@ public record Rows(
      */
     public static double[] allocate(long count, int width) {
         if (count * width > Integer.MAX_VALUE / Double.BYTES) {
-            throw new LearnException(
-                    count + " rows of " + width
-                            + " numbers are more than the 2 GiB that one task can hold; give smaller partitions, or fewer features");
+            throw new LearnException(count + " rows of " + width
+                    + " numbers are more than the 2 GiB that one task can hold; give smaller"
+                    + " partitions, or fewer features");
         }
         return new double[(int) count * width];
     }
@@ -274,7 +274,8 @@ public record Rows(
         for (int at = 0; at < numbers.length; at++) {
             if (Double.isNaN(numbers[at]) && isNeeded.test(column(at))) {
                 throw new LearnException("\"" + layout.name(column(at))
-                        + "\" is missing in a row, and this model does not support missing values; fit it after Prepare.impute()");
+                        + "\" is missing in a row, and this model does not support missing values; fit it"
+                        + " after Prepare.impute()");
             }
         }
     }

@@ -32,8 +32,8 @@ public record ConfusionMatrix(List<String> classes, double[] cells) {
 
     static void requireRoom(List<String> classes) {
         if (classes.size() > MOST_CLASSES) {
-            throw new LearnException("there are " + classes.size() + " classes, but an evaluation supports at most " + MOST_CLASSES
-                    + "; merge rare classes");
+            throw new LearnException("there are " + classes.size() + " classes, but an evaluation supports at most "
+                    + MOST_CLASSES + "; merge rare classes");
         }
     }
 

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 public record Judge(Layout layout, Target target) {
     public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
-            throw new LearnException(
-                    "an evaluation needs labels, but the data has none; create the dataset with classes(...) or number(...)");
+            throw new LearnException("an evaluation needs labels, but the data has none; create the dataset with"
+                    + " classes(...) or number(...)");
         }
         ConfusionMatrix.requireRoom(test.target().classes());
         return new Judge(test.layout(), test.target());

@@ -119,7 +119,8 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
         if (!classes.isEmpty()
                 && !DoubleStream.of(labels)
                         .allMatch(label -> label == (int) label && label >= 0 && label < classes.size())) {
-            throw new LearnException("labels.npy has a label that is not an index of the " + classes.size() + " classes");
+            throw new LearnException(
+                    "labels.npy has a label that is not an index of the " + classes.size() + " classes");
         }
         Rows rows = SavedRows.read(in, labels.length);
         return new Neighbourhood(

@@ -20,7 +20,8 @@ public record ImageFeatures(List<Feature> features) implements Preparation {
     public ImageFeatures {
         features = List.copyOf(features);
         if (features.isEmpty()) {
-            throw new LearnException("the list of image features is empty; specify one or more, such as Feature.Hog.DEFAULT");
+            throw new LearnException(
+                    "the list of image features is empty; specify one or more, such as Feature.Hog.DEFAULT");
         }
     }
 

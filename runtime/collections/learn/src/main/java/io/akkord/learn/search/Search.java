@@ -68,7 +68,8 @@ public record Search(
 
     static void requireRoom(long candidates) {
         if (candidates < 1 || candidates > MOST_CANDIDATES) {
-            throw new LearnException("a search cannot have " + candidates + " candidates; give 1 to " + MOST_CANDIDATES);
+            throw new LearnException(
+                    "a search cannot have " + candidates + " candidates; give 1 to " + MOST_CANDIDATES);
         }
     }
 

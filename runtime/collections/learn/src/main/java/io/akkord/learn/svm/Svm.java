@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Svm.class.getName());
-    private static final String NAME = "a vector machine";
+    private static final String NAME = "an SVM";
 
     /** This value stands for the default, which depends on the data. Only former trainings take it literally. */
     private static final int USUAL_PILE_ROWS = 5000;

@@ -145,7 +145,8 @@ class DatasetTest {
         rows.numbers()[7 * 3 + 1] = Double.NaN;
         Dataset data = Made.numbers(session, rows, 3, row -> row[0]);
         assertThatThrownBy(() -> data.neededBy("k-means").everyValue())
-                .hasMessage("k-means needs data without missing values, but \"x1\" is missing in row 8; fit it after Prepare.impute()");
+                .hasMessage("k-means needs data without missing values, but \"x1\" is missing in row 8; fit it after"
+                        + " Prepare.impute()");
         rows.numbers()[2] = Double.NEGATIVE_INFINITY;
         assertThatThrownBy(() -> Made.numbers(session, rows, 3, row -> row[0]))
                 .hasMessage("\"x2\" is infinite in row 1; give finite numbers");

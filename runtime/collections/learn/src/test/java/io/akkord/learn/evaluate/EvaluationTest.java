@@ -185,7 +185,8 @@ class EvaluationTest {
                         "class    support  precision     recall         F1  average precision",
                         "dog            3     1.0000     0.6667     0.8000             1.0000",
                         "ROC AUC            0.7500  (macro average)");
-        assertThatThrownBy(evaluation::rmse).hasMessageStartingWith("RMSE does not apply to \"kind\", which has classes");
+        assertThatThrownBy(evaluation::rmse)
+                .hasMessageStartingWith("RMSE does not apply to \"kind\", which has classes");
     }
 
     @Test

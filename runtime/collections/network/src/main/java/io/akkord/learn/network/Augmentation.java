@@ -160,7 +160,8 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
     private byte level(float sample) {
         if (sample < 0 || sample > (float) white) {
             throw new LearnException("a pixel value is " + sample + ", but the augmentation is for 0 to " + white
-                    + "; pass the actual maximum to ofSamplesUpTo, and scale images by Layer.scale(factor), not before");
+                    + "; pass the actual maximum to ofSamplesUpTo, and scale images by Layer.scale(factor),"
+                    + " not before");
         }
         return (byte) Math.round(sample * WHITE / white);
     }

@@ -252,7 +252,8 @@ final class FolderSurvey {
                 return false;
             }
             if (isOverdue) {
-                throw new StreamException(file.url() + " is damaged (" + damage.get() + "); repair it, or move it away");
+                throw new StreamException(
+                        file.url() + " is damaged (" + damage.get() + "); repair it, or move it away");
             }
             memo = new Memo(file.name(), file.stamp(), Fingerprint.EMPTY, Kind.BROKEN, 0, after(longRest()), "");
         }

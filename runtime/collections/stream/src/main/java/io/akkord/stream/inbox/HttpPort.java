@@ -70,7 +70,10 @@ final class HttpPort implements Closeable {
         try {
             keeper.append(isOneRecord && body.length > 0 ? List.of(body) : linesOf(body));
         } catch (IOException e) {
-            refuse(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the records may not have been stored: " + e.getMessage());
+            refuse(
+                    exchange,
+                    HttpURLConnection.HTTP_UNAVAILABLE,
+                    "the records may not have been stored: " + e.getMessage());
             return;
         }
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);

@@ -99,7 +99,8 @@ record Segment(Path path, long first) {
                 return;
             }
         }
-        throw new StreamException(path + " is damaged at byte " + (offset - first) + "; replace it with an intact copy");
+        throw new StreamException(
+                path + " is damaged at byte " + (offset - first) + "; replace it with an intact copy");
     }
 
     /** The checksum of up to 1,024 bytes before an offset. */

@@ -27,7 +27,9 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
     /** Creates a source, checking that the settling time is not negative and the batch size is positive. */
     public GrowingRows {
         if (settlingMillis < 0 || batchRows < 1) {
-            throw new IllegalArgumentException("the settling time must not be negative and the batch size must be positive, but they are " + settlingMillis + " ms and " + batchRows + " rows");
+            throw new IllegalArgumentException(
+                    "the settling time must not be negative and the batch size must be positive, but they are "
+                            + settlingMillis + " ms and " + batchRows + " rows");
         }
     }
 

@@ -106,7 +106,8 @@ public record Brokers(String servers, Optional<String> settingsFile) {
     private StreamException refusal(String place, KafkaException thrown) {
         return new StreamException(
                 place + ": " + explain(thrown)
-                        + "; correct that in the program, in Kafka or in the file passed to withSettings, and start the stream again",
+                        + "; correct that in the program, in Kafka or in the file passed to withSettings,"
+                        + " and start the stream again",
                 Redaction.exception(thrown, this::redacted));
     }
 

@@ -29,7 +29,8 @@ public record SchemaRegistry(String url, Optional<String> settingsFile) {
         if (!url.matches("https?://[^@?#\\s]+")) {
             throw new IllegalArgumentException(
                     "give the schema registry as https://host:port/path, without a user, password or"
-                            + " query, which the journal would keep; credentials belong in the file passed to withSettings");
+                            + " query, which the journal would keep; credentials belong in the file passed"
+                            + " to withSettings");
         }
         url = Location.of(url.replaceFirst("/+$", "")).url();
     }

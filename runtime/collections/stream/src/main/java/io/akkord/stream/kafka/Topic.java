@@ -55,7 +55,8 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
         if (servers.contains("@") || Redaction.hasPassword(servers)) {
             throw new IllegalArgumentException(
                     "the Kafka server addresses contain a user or password, which the journal"
-                            + " would keep; give them as host:9092, and put the credentials into the file passed to withSettings");
+                            + " would keep; give them as host:9092, and put the credentials into the file"
+                            + " passed to withSettings");
         }
         return new Topic(new Brokers(servers, Optional.empty()), topic, 100_000);
     }

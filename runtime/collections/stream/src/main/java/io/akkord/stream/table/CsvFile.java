@@ -194,6 +194,7 @@ record CsvFile(StoredFile file, CsvOptions options) {
 
     private String change() {
         return FileSet.shown(file)
-                + " has changed after its rows were read; give each new file a new name, and move it into the folder when it is complete";
+                + " has changed after its rows were read; give each new file a new name, and move it into"
+                + " the folder when it is complete";
     }
 }

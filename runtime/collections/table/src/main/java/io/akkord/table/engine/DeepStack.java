@@ -13,7 +13,8 @@ import java.util.concurrent.FutureTask;
 public final class DeepStack {
     public static final String TOO_DEEP =
             "the query is nested more deeply than the limit of 1,000 levels, where each operator,"
-                    + " subquery, join or WITH entry in a chain takes one or two; store an intermediate result, for example with cache()";
+                    + " subquery, join or WITH entry in a chain takes one or two; store an intermediate"
+                    + " result, for example with cache()";
 
     /**
      * A query within the depth limit needs a few MiB. DuckDB also recurses over a chain of joins or unions before it

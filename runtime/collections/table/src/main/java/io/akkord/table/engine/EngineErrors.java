@@ -42,14 +42,18 @@ final class EngineErrors {
         String line = text.lines().findFirst().orElse("");
         Matcher forbidden = FORBIDDEN.matcher(line);
         if (isOutOfMemory(error) && text.contains("max_temp_directory_size")) {
-            text = "the disk of " + environment.scratch() + " is too full for the data that the query spills; free some space, or set akkord.storage.spill to a larger disk (" + line + ")";
+            text = "the disk of " + environment.scratch()
+                    + " is too full for the data that the query spills; free some space, or set"
+                    + " akkord.storage.spill to a larger disk (" + line + ")";
         } else if (isOutOfMemory(error)) {
             text = "the query needs more than the " + (environment.workingMemory() >> 20)
                     + " MiB that the tasks of this"
                     + " worker share, and cannot spill that; raise akkord.worker.working-memory, or lower akkord.worker.slots ("
                     + line + ")";
         } else if (hasFiles && forbidden.find()) {
-            text = "SQL may not access " + forbidden.group(1) + " on this worker; add its directory to akkord.files.allow, for example with akkord node --allow-files";
+            text = "SQL may not access " + forbidden.group(1)
+                    + " on this worker; add its directory to akkord.files.allow, for example with akkord node"
+                    + " --allow-files";
         } else if (DEPTH.matcher(line).find()) {
             text = DeepStack.TOO_DEEP;
         } else if (line.startsWith("INTERRUPT Error")) {

@@ -16,11 +16,13 @@ final class StoredTypes {
     private static final Pattern IMPOSSIBLE = Pattern.compile(NAME + "|'[^']*+'|\\b(VARIANT|STRUCT)" + ENDS_TYPE);
 
     /** The values of a VARIANT that Parquet is known to return unchanged. */
-    private static final String EXACT_VARIANTS = "'BOOL_TRUE', 'BOOL_FALSE', 'INT8', 'INT16', 'INT32', 'INT64', 'FLOAT',"
-            + " 'DOUBLE', 'VARCHAR', 'BLOB', 'UUID', 'DATE', 'TIMESTAMP_MICROS'";
+    private static final String EXACT_VARIANTS =
+            "'BOOL_TRUE', 'BOOL_FALSE', 'INT8', 'INT16', 'INT32', 'INT64', 'FLOAT',"
+                    + " 'DOUBLE', 'VARCHAR', 'BLOB', 'UUID', 'DATE', 'TIMESTAMP_MICROS'";
 
-    private static final String NEEDS_VERSION_3 = "passing this VARIANT or empty STRUCT between stages needs cluster version 3;"
-            + " cast the value to another type, or run akkord upgrade and submit the query as a new graph";
+    private static final String NEEDS_VERSION_3 =
+            "passing this VARIANT or empty STRUCT between stages needs cluster version 3;"
+                    + " cast the value to another type, or run akkord upgrade and submit the query as a new graph";
 
     private StoredTypes() {}
 
@@ -34,7 +36,8 @@ final class StoredTypes {
             return cast;
         }
         String isExact = type.equals("VARIANT") ? "variant_typeof(" + cast + ") IN (" + EXACT_VARIANTS + ")" : "false";
-        return "CASE WHEN " + value + " IS NULL OR " + isExact + " THEN " + cast + " ELSE error('" + NEEDS_VERSION_3 + "') END";
+        return "CASE WHEN " + value + " IS NULL OR " + isExact + " THEN " + cast + " ELSE error('" + NEEDS_VERSION_3
+                + "') END";
     }
 
     static String of(String type) {

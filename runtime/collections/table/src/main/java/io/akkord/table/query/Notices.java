@@ -40,7 +40,7 @@ public interface Notices {
                     .map(source -> source.listing().facts())
                     .filter(facts -> !facts.guesses().isEmpty())
                     .map(facts -> Stream.concat(
-                                    Stream.of("guessed about " + facts.label() + ":"), facts.guesses().stream())
+                                    Stream.of("guessed the format of " + facts.label() + ":"), facts.guesses().stream())
                             .map(Printable::line)
                             .collect(Collectors.joining("\n  ")))
                     .forEach(this::guessed);

@@ -123,7 +123,8 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
         String version = workspace.version();
         if (stage.buckets() > 0 && !version.equals(engine)) {
             throw new TableException("the query was planned with DuckDB " + engine + " and this worker has " + version
-                    + ", which may divide rows differently; install the same version on all workers, and run the query again");
+                    + ", which may divide rows differently; install the same version on all workers, and run"
+                    + " the query again");
         }
         if (!bindings.isEmpty() || stage.select().toLowerCase(Locale.ROOT).contains("getvariable")) {
             workspace.execute("SET VARIABLE partition = " + task);

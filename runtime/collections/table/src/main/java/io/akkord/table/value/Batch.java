@@ -24,7 +24,8 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
             if (bytes > limit) {
                 throw new TableException(String.format(
                         Locale.ROOT,
-                        "the result takes more than %,d bytes of this program's memory; read it incrementally with stream(),"
+                        "the result takes more than %,d bytes of this program's memory; read it"
+                                + " incrementally with stream(),"
                                 + " write() it to files, take its head(n), or allow more with Tables.withResultBytes",
                         limit));
             }

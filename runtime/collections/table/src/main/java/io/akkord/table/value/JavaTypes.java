@@ -62,7 +62,8 @@ public final class JavaTypes {
     public static List<RecordComponent> components(Class<?> type) {
         if (!type.isRecord() || COMPONENTS.get(type).isEmpty()) {
             throw new TableException(type.getTypeName()
-                    + " is not a record with components; rows are created from records, with a column for each component");
+                    + " is not a record with components; rows are created from records, with a column for"
+                    + " each component");
         }
         return COMPONENTS.get(type);
     }

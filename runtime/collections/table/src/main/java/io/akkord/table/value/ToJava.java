@@ -59,8 +59,8 @@ public final class ToJava {
         if (type == Optional.class) {
             return Optional.ofNullable(convert(value, JavaTypes.argument(declared, 0)));
         } else if (value == null && type.isPrimitive()) {
-            throw new TableException(
-                    "NULL is not a valid " + type + "; replace it with coalesce, filter it out, or use a type that can be null");
+            throw new TableException("NULL is not a valid " + type
+                    + "; replace it with coalesce, filter it out, or use a type that can be null");
         } else if (value == null
                 || type == Object.class
                 || (value.getClass() == JavaTypes.boxed(type) && declared instanceof Class)) {

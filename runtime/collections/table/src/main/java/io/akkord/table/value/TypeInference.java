@@ -82,8 +82,8 @@ public final class TypeInference {
 
     private static SqlType of(Type declared, Stream<?> given, String place, int depth) {
         if (depth > DEEPEST) {
-            throw new TableException(
-                    place + " contains itself, or is nested more than " + DEEPEST + " deep; no column can hold such a value");
+            throw new TableException(place + " contains itself, or is nested more than " + DEEPEST
+                    + " deep; no column can hold such a value");
         }
         List<?> values = given.filter(Objects::nonNull).toList();
         Class<?> type = JavaTypes.raw(declared) == Object.class
@@ -113,9 +113,9 @@ public final class TypeInference {
                             of(first, keys, place, depth + 1),
                             of(JavaTypes.argument(declared, 1), mapped, place, depth + 1)));
         }
-        throw new TableException(
-                place + " has the type " + type.getTypeName() + ", which no column can hold; use numbers, strings, enums,"
-                        + " UUID, byte[], java.time, or records, lists, maps and Optionals of those");
+        throw new TableException(place + " has the type " + type.getTypeName()
+                + ", which no column can hold; use numbers, strings, enums,"
+                + " UUID, byte[], java.time, or records, lists, maps and Optionals of those");
     }
 
     private static SqlType struct(Class<?> type, Collection<?> records, int depth) {

@@ -100,7 +100,10 @@ class CsvValuesTest extends WithFiles {
         String columns = "a INTEGER, b DECIMAL(4,2), c BOOLEAN";
 
         assertRead(csv("a;b;c\n007;1,5;Yes\n2,0;12;0\n", CSV.types(types)), columns, "7|1.50|true", "2|12.00|false");
-        assertRefused(csv("a,b,c\n1,0.125,t\n", CSV.types(types)), "row 2, column 'b'", "'0.125' is not a valid DECIMAL(4,2)");
+        assertRefused(
+                csv("a,b,c\n1,0.125,t\n", CSV.types(types)),
+                "row 2, column 'b'",
+                "'0.125' is not a valid DECIMAL(4,2)");
         assertRefused(csv("a,b,c\n3000000000,1,t\n", CSV.types(types)), "row 2, column 'a'", "is not a valid INTEGER");
         assertRefused(csv("x\n1\n", CSV.types(types)), "types names 'A'", "['x']");
         assertRead(csv(CSV.allVarchar(true)), "x VARCHAR", "1");
@@ -110,7 +113,13 @@ class CsvValuesTest extends WithFiles {
     void numbersThatTurnIntoTextInRow100000AreNamedWhicheverPartitionFindsThem() throws Exception {
         TableSource source = csv("k,v\n" + "k,1\n".repeat(99_998) + "k,unknown\nk,2\n");
 
-        assertRefused(source, 150_000, "a.csv, row 100000, column 'v'", "'unknown' is not a valid BIGINT", "types", "nullstr");
+        assertRefused(
+                source,
+                150_000,
+                "a.csv, row 100000, column 'v'",
+                "'unknown' is not a valid BIGINT",
+                "types",
+                "nullstr");
         assertThat(Sources.facts(csv(CSV.sampleSize(-1))).columns()).hasToString("[k VARCHAR, v VARCHAR]");
     }
 

@@ -107,9 +107,9 @@ final class TaskDrafter implements TaskWalk.Visitor {
     /** Another graph would make all calls of the object again, on an object of its own. */
     private void requireOwnObject(Task<?> call) {
         if (registry.number(arguments.get(0)) < 0) {
-            throw new GraphRejectedException(
-                    "the call " + call.key().orElse("")
-                            + " belongs to a stateful object of another graph; submit the task that reads it to that graph, or await the answer and pass the value");
+            throw new GraphRejectedException("the call " + call.key().orElse("")
+                    + " belongs to a stateful object of another graph; submit the task that reads it"
+                    + " to that graph, or await the answer and pass the value");
         }
     }
 

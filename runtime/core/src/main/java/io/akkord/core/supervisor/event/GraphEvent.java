@@ -45,7 +45,8 @@ public sealed interface GraphEvent {
                     ? "the last events"
                     : first == last ? "event " + first : "events " + first + " to " + last;
             return "the journal has lost " + what
-                    + " of this graph, possibly in a database failover to a lagging standby: the work recorded in the lost events is repeated";
+                    + " of this graph, possibly in a database failover to a lagging standby: the work"
+                    + " recorded in the lost events is repeated";
         }
     }
 

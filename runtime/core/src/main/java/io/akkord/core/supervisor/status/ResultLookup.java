@@ -81,7 +81,9 @@ public final class ResultLookup {
     }
 
     private static String shown(GraphView state, int vertex) {
-        return vertex < 0 ? "a task downstream of a flatMap" : "task " + state.graph().key(vertex);
+        return vertex < 0
+                ? "a task downstream of a flatMap"
+                : "task " + state.graph().key(vertex);
     }
 
     /** The first failure of the graph. */

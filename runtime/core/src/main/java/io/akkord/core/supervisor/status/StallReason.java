@@ -31,14 +31,17 @@ public final class StallReason {
      */
     public Optional<String> reason(List<String> missing) {
         if (!state.isSubmitted()) {
-            return Optional.of("the submission is incomplete; the client must send the remaining parts or submit the graph again");
+            return Optional.of(
+                    "the submission is incomplete; the client must send the remaining parts or submit the graph"
+                            + " again");
         }
         if (state.unfinished() == 0 && state.counts().reruns() == 0) {
             return Optional.empty();
         }
         if (!missing.isEmpty()) {
-            return Optional.of("waits for " + named(missing) + ", which had tasks of this graph when the coordinator stopped; the wait ends " + settings.adoptionGraceNanos() / 1_000_000_000L
-                    + " s after the coordinator's start");
+            return Optional.of("waits for " + named(missing)
+                    + ", which had tasks of this graph when the coordinator stopped; the wait ends "
+                    + settings.adoptionGraceNanos() / 1_000_000_000L + " s after the coordinator's start");
         }
         if (sessions.all().isEmpty()) {
             return Optional.of("no worker is registered; start one with: akkord node --role worker --join HOST:PORT");
@@ -47,7 +50,8 @@ public final class StallReason {
     }
 
     private String unanswered() {
-        return "waits for " + named(ids(sessions.all())) + " to report " + (sessions.all().size() == 1 ? "its" : "their") + " tasks and results";
+        return "waits for " + named(ids(sessions.all())) + " to report "
+                + (sessions.all().size() == 1 ? "its" : "their") + " tasks and results";
     }
 
     /** Why all workers go slowly; said only if nothing stands in the way that will not pass by itself. */

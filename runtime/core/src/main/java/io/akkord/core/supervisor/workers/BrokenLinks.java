@@ -160,7 +160,8 @@ public final class BrokenLinks {
                 if (second != null) {
                     return Optional.of("workers " + session.info.node() + " and " + second.info.node()
                             + " cannot reach each other" + more()
-                            + ": the results that they need from each other are recomputed on a reachable worker, or their tasks wait for the connection");
+                            + ": the results that they need from each other are recomputed on a reachable"
+                            + " worker, or their tasks wait for the connection");
                 }
             }
         }

@@ -205,9 +205,7 @@ public final class TaskReports {
                     attempt,
                     completion.worker(),
                     1,
-                    Failure.of(
-                            GraphRejectedException.class.getName(),
-                            "the returned tasks were rejected: " + why)));
+                    Failure.of(GraphRejectedException.class.getName(), "the returned tasks were rejected: " + why)));
             drop(completion);
         });
         return refusal.isPresent();

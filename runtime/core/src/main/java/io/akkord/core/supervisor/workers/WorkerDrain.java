@@ -261,8 +261,11 @@ public final class WorkerDrain {
                 text.append(
                         progress.told
                                 ? " may leave"
-                                : " leaves: " + progress.tasksLeft + (progress.tasksLeft == 1 ? " task is" : " tasks are") + " still running there, " + progress.resultsLeft
-                                        + (progress.resultsLeft == 1 ? " result is" : " results are") + " moving to other workers");
+                                : " leaves: " + progress.tasksLeft
+                                        + (progress.tasksLeft == 1 ? " task is" : " tasks are")
+                                        + " still running there, " + progress.resultsLeft
+                                        + (progress.resultsLeft == 1 ? " result is" : " results are")
+                                        + " moving to other workers");
             }
         }
         return text.isEmpty() ? Optional.empty() : Optional.of(text.toString());

@@ -63,7 +63,11 @@ class QuarantineTest {
             assertThat(failed.task()).isEqualTo(DEADLY);
             assertThat(failed.failure().type()).isEqualTo("io.akkord.api.QuarantinedException");
             assertThat(failed.failure().message())
-                    .contains("3 worker crashes", "attempt 1 on worker a", "attempt 2 on worker b", "attempt 3 on worker c")
+                    .contains(
+                            "3 worker crashes",
+                            "attempt 1 on worker a",
+                            "attempt 2 on worker b",
+                            "attempt 3 on worker c")
                     .contains("1970-01-01T00:00:00.007Z: killed");
         });
         bench.join("d");

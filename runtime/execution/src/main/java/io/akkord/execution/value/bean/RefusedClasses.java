@@ -30,7 +30,9 @@ public final class RefusedClasses {
             new Advice(Lock.class, "tasks share nothing; combine their results instead"),
             new Advice(BaseStream.class, "pass a List of its elements"),
             new Advice(Iterator.class, "pass a List of its elements"),
-            new Advice(IdentityHashMap.class, "it compares keys by identity, which serialization does not preserve; pass a HashMap"),
+            new Advice(
+                    IdentityHashMap.class,
+                    "it compares keys by identity, which serialization does not preserve; pass a HashMap"),
             new Advice(Collection.class, "pass a List"));
 
     private RefusedClasses() {}

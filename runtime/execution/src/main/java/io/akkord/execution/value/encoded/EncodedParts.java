@@ -280,9 +280,9 @@ public final class EncodedParts {
             return PartsForm.undecodable("an exchange of " + (PartColumn.index(part) + 1) + " parts reads a result of "
                     + count + "; specify the number of parts that its producers return");
         }
-        return PartsForm.undecodable(
-                "there is no part " + part + " in a result of " + count
-                        + " parts; parts are numbered from 0, and the producing task must return Parts.of(…) with every part that is read");
+        return PartsForm.undecodable("there is no part " + part + " in a result of " + count
+                + " parts; parts are numbered from 0, and the producing task must return Parts.of(…)"
+                + " with every part that is read");
     }
 
     /** The number of parts of the result that a stream begins with. */

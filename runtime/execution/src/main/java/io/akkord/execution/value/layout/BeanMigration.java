@@ -106,7 +106,8 @@ public final class BeanMigration {
             requireElements(path, stored, present, declared);
         } else if (!isSameScalar(stored, present)) {
             throw new UndecodableException("\"" + path.replaceFirst("^\\.", "") + "\" of " + type.getName()
-                    + " has a different type on this node than in the encoded value. Restore the previous type, and add a field with"
+                    + " has a different type on this node than in the encoded value. Restore the previous"
+                    + " type, and add a field with"
                     + " another name for the new one");
         }
     }

@@ -87,7 +87,8 @@ public final class Migration {
         if (!member.fits(value)) {
             throw new UndecodableException("\"" + member.name() + "\" of " + type.getName() + " is declared as "
                     + member.field().getGenericType().getTypeName()
-                    + " on this node, and the encoded value has a different type. Restore the previous type, and add a member with another name for the new one");
+                    + " on this node, and the encoded value has a different type. Restore the previous type,"
+                    + " and add a member with another name for the new one");
         }
         return value;
     }

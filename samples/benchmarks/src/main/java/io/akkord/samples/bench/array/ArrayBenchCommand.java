@@ -23,7 +23,12 @@ import picocli.CommandLine.Spec;
 /** The benchmark of arrays as a command. */
 @Command(
         name = "array",
-        description = {"Measures operations on chunked arrays.", "The report shows the median time from the call of compute until the client has the result.", "The field ratioToDirect compares matrix products with a direct OpenBLAS call that uses one thread per processor."})
+        description = {
+            "Measures operations on chunked arrays.",
+            "The report shows the median time from the call of compute until the client has the result.",
+            "The field ratioToDirect compares matrix products with a direct OpenBLAS call that uses one"
+                    + " thread per processor."
+        })
 public final class ArrayBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -44,13 +49,22 @@ public final class ArrayBenchCommand implements Callable<Integer> {
     @Option(names = "--warm", description = "Sets the number of unmeasured warm-up runs. Default: ${DEFAULT-VALUE}.")
     private int warm = 3;
 
-    @Option(names = "--scale", description = "Divides the array dimensions by this number for a quicker run. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--scale",
+            description = "Divides the array dimensions by this number for a quicker run. Default: ${DEFAULT-VALUE}.")
     private int scale = 1;
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers = 0;
 
-    @Option(names = "--runs-in", hidden = true, paramLabel = "DIR", description = "Sets the directory in which runs keep their files.")
+    @Option(
+            names = "--runs-in",
+            hidden = true,
+            paramLabel = "DIR",
+            description = "Sets the directory in which runs keep their files.")
     private @Nullable Path runsIn;
 
     @Option(names = "--json", description = "Prints the results as JSON, with one object per line.")

@@ -33,7 +33,12 @@ import picocli.CommandLine.Option;
 /** The benchmark of bags as a command. Its value, also for peers, is the sum of the five greatest counts in {@code words/00.txt}. */
 @Command(
         name = "bag",
-        description = {"Measures a word count on a bag.", "Words are counted both with frequencies and with reduceByKey. The report shows the median time to read the text and find its five most frequent words.", "The exit code is 0 only if all results are correct."})
+        description = {
+            "Measures a word count on a bag.",
+            "Words are counted both with frequencies and with reduceByKey. The report shows the median"
+                    + " time to read the text and find its five most frequent words.",
+            "The exit code is 0 only if all results are correct."
+        })
 public final class BagBenchCommand implements Callable<Integer> {
     private static final String CASE = "words";
     private static final int TOP = 5;

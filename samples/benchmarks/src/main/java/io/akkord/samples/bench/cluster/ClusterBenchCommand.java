@@ -17,7 +17,12 @@ import picocli.CommandLine.Option;
 /** The benchmark of a cluster with many real workers. */
 @Command(
         name = "cluster",
-        description = {"Measures a cluster of many real workers on this machine.", "The workers have one slot each and share a few JVMs. They join, run a merge and a shuffle, and then stay idle. The command fails if a result is wrong or a live worker is declared lost."})
+        description = {
+            "Measures a cluster of many real workers on this machine.",
+            "The workers have one slot each and share a few JVMs. They join, run a merge and a shuffle,"
+                    + " and then stay idle. The command fails if a result is wrong or a live worker is declared"
+                    + " lost."
+        })
 public final class ClusterBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -27,12 +32,14 @@ public final class ClusterBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--kill",
-            description = "Sets the number of workers that are killed together during a second shuffle. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of workers that are killed together during a second shuffle. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int kill;
 
     @Option(
             names = "--idle-seconds",
-            description = "Sets the length of the idle period, in seconds. Only its second half is measured. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the length of the idle period, in seconds. Only its second half is measured. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int idleSeconds = 60;
 
     @Mixin

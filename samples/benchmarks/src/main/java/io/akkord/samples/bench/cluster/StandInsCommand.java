@@ -26,7 +26,12 @@ import picocli.CommandLine.Option;
 /** The benchmark of one coordinator with more workers than this machine could run. */
 @Command(
         name = "stand-ins",
-        description = {"Measures a coordinator with thousands of simulated workers.", "The coordinator and its journal are real. The simulated workers renew their leases and acknowledge each task of one large graph after its run time. The report shows the utilization of their slots."})
+        description = {
+            "Measures a coordinator with thousands of simulated workers.",
+            "The coordinator and its journal are real. The simulated workers renew their leases and"
+                    + " acknowledge each task of one large graph after its run time. The report shows the"
+                    + " utilization of their slots."
+        })
 public final class StandInsCommand implements Callable<Integer> {
 
     /** The graph has tasks for so many further run times, so that its end is not measured. */
@@ -39,16 +44,24 @@ public final class StandInsCommand implements Callable<Integer> {
     @Option(names = "--workers", description = "Sets the number of simulated workers. Default: ${DEFAULT-VALUE}.")
     private int workers = 2_000;
 
-    @Option(names = "--slots", description = "Sets the number of slots of each simulated worker. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets the number of slots of each simulated worker. Default: ${DEFAULT-VALUE}.")
     private int slots = 8;
 
-    @Option(names = "--task-millis", description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--task-millis",
+            description = "Sets the run time of each task, in milliseconds. Default: ${DEFAULT-VALUE}.")
     private int taskMillis = 1_000;
 
-    @Option(names = "--warm-seconds", description = "Sets the length of the warm-up after the submission, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm-seconds",
+            description = "Sets the length of the warm-up after the submission, in seconds. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 60;
 
-    @Option(names = "--seconds", description = "Sets the length of the measurement, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seconds",
+            description = "Sets the length of the measurement, in seconds. Default: ${DEFAULT-VALUE}.")
     private int seconds = 30;
 
     @Mixin

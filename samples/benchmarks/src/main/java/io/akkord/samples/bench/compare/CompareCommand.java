@@ -26,35 +26,50 @@ import picocli.CommandLine.Option;
 /** Peers and ours in turn, as a command. */
 @Command(
         name = "compare",
-        description = {"Compares Akkord with Dask on the same graphs.", "The systems run alternately with the same number of processes, and a ratio above 1 means that Akkord performs better. Akkord runs without a journal, because Dask has none.", "The README in the directory of the Dask scripts lists what to install."})
+        description = {
+            "Compares Akkord with Dask on the same graphs.",
+            "The systems run alternately with the same number of processes, and a ratio above 1 means"
+                    + " that Akkord performs better. Akkord runs without a journal, because Dask has none.",
+            "The README in the directory of the Dask scripts lists what to install."
+        })
 public final class CompareCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final Function<Terminal, CommandLine> benchmarks;
 
-    @Option(names = "--peers", paramLabel = "DIR", description = "Specifies the directory of the Dask scripts. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--peers",
+            paramLabel = "DIR",
+            description = "Specifies the directory of the Dask scripts. Default: ${DEFAULT-VALUE}.")
     private Path peers = Path.of("..", "shared", "peers");
 
-    @Option(names = "--python", description = "Selects the Python interpreter that has the packages of the other systems. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--python",
+            description = "Selects the Python interpreter that has the packages of the other systems. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private String python = "/usr/bin/python3";
 
     @Option(
             names = "--only",
             split = ",",
-            description = "Selects cases from merge, tree, stencil, latency, metg and images. By default all cases run except metg, which takes minutes, and images, which needs the input data of the scripts.")
+            description = "Selects cases from merge, tree, stencil, latency, metg and images. By default all cases run"
+                    + " except metg, which takes minutes, and images, which needs the input data of the scripts.")
     private List<String> only = new ArrayList<>(List.of("merge", "tree", "stencil", "latency"));
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "${env:PEERS_DATA}",
-            description = "Specifies the directory with the input data of the scripts. Default: PEERS_DATA, or the subdirectory data of --peers.")
+            description = "Specifies the directory with the input data of the scripts. Default: PEERS_DATA, or the"
+                    + " subdirectory data of --peers.")
     private @Nullable Path data;
 
     @Option(names = "--tasks", description = "Sets the number of tasks in the merge case. Default: ${DEFAULT-VALUE}.")
     private int tasks = 10_000;
 
-    @Option(names = "--depth", description = "Sets the number of levels below the root in the tree case. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--depth",
+            description = "Sets the number of levels below the root in the tree case. Default: ${DEFAULT-VALUE}.")
     private int depth = 12;
 
     @Option(names = "--steps", description = "Sets the number of steps in the stencil case. Default: ${DEFAULT-VALUE}.")
@@ -63,7 +78,9 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--rounds", description = "Sets how many times each system is measured. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
-    @Option(names = "--warm-seconds", description = "Sets the length of Akkord's warm-up, in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm-seconds",
+            description = "Sets the length of Akkord's warm-up, in seconds. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 5;
 
     @Mixin
@@ -81,7 +98,8 @@ public final class CompareCommand implements Callable<Integer> {
         Options.requireAtLeast("--steps", steps, 2);
         Options.requireAtLeast("--rounds", rounds, 1);
         if (!Files.isDirectory(peers)) {
-            throw new SettingsException("--peers " + peers + " is not a directory; specify the directory of the peers' scripts");
+            throw new SettingsException(
+                    "--peers " + peers + " is not a directory; specify the directory of the peers' scripts");
         }
         List<Duel> chosen = chosen();
         RunDirectory directory = run.directory("compare");

@@ -22,13 +22,17 @@ public final class DataBench {
     @Option(names = "--warm", description = "Sets the number of unmeasured warm-up runs. Default: ${DEFAULT-VALUE}.")
     private int warm = 1;
 
-    @Option(names = "--workers", description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of worker processes. With 0, the tasks run in this JVM. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int workers;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Sets the directory in which the input data is generated and kept. Default: a directory in .akkord/data.")
+            description = "Sets the directory in which the input data is generated and kept. Default: a directory in"
+                    + " .akkord/data.")
     private @Nullable Path data;
 
     public DataBench() {

@@ -29,7 +29,10 @@ public final class DataPeers {
             description = "Measures other systems first, using the scripts in this directory.")
     private @Nullable Path peers;
 
-    @Option(names = "--python", description = "Selects the Python interpreter that has the packages of the other systems. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--python",
+            description = "Selects the Python interpreter that has the packages of the other systems. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private String python = "python3";
 
     /** Spark, Dask and pandas, whose answers must be ours. */

@@ -23,7 +23,14 @@ import picocli.CommandLine.Option;
 /** The benchmark of exchanges as a command. */
 @Command(
         name = "exchange",
-        description = {"Compares the cost of a narrow and a wide shuffle.", "The same rows are shuffled as a bag and as a table. The time of an equal number of tasks that shuffle nothing is subtracted from each median.", "The field costRatio divides the processor time of the wide shuffle by that of the narrow shuffle, and wallRatio compares elapsed time.", "The exit code is 0 only if all results are correct."})
+        description = {
+            "Compares the cost of a narrow and a wide shuffle.",
+            "The same rows are shuffled as a bag and as a table. The time of an equal number of tasks"
+                    + " that shuffle nothing is subtracted from each median.",
+            "The field costRatio divides the processor time of the wide shuffle by that of the narrow"
+                    + " shuffle, and wallRatio compares elapsed time.",
+            "The exit code is 0 only if all results are correct."
+        })
 public final class ExchangeBenchCommand implements Callable<Integer> {
     private static final List<String> CASES = List.of("bag", "table");
     private static final int MOST_WIDTH = 1024;
@@ -32,7 +39,10 @@ public final class ExchangeBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--cases", split = ",", description = "Selects the cases from bag and table. By default, both cases run.")
+    @Option(
+            names = "--cases",
+            split = ",",
+            description = "Selects the cases from bag and table. By default, both cases run.")
     private List<String> cases = CASES;
 
     @Option(names = "--rows", description = "Sets the total number of rows. Default: ${DEFAULT-VALUE}.")
@@ -40,10 +50,14 @@ public final class ExchangeBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--narrow",
-            description = "Sets the number of writers, and also of readers, in the narrow shuffle. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of writers, and also of readers, in the narrow shuffle. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int narrow = 30;
 
-    @Option(names = "--wide", description = "Sets the number of writers, and also of readers, in the wide shuffle. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--wide",
+            description = "Sets the number of writers, and also of readers, in the wide shuffle. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int wide = 1000;
 
     @Mixin

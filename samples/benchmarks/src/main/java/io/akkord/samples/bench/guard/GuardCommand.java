@@ -32,7 +32,15 @@ import picocli.CommandLine.Option;
 /** The guard against becoming slower, as a command. */
 @Command(
         name = "guard",
-        description = {"Checks this build for performance regressions.", "A few graphs run in this JVM, alternating with a calibration loop. Their speeds relative to the loop are compared with recorded ratios, so no absolute times from other machines or days are needed.", "With --against, the command instead runs benchmarks of two builds in pairs, which suits a noisy machine.", "The exit code is 1 if the runtime is slower than --allow permits."})
+        description = {
+            "Checks this build for performance regressions.",
+            "A few graphs run in this JVM, alternating with a calibration loop. Their speeds relative to"
+                    + " the loop are compared with recorded ratios, so no absolute times from other machines or"
+                    + " days are needed.",
+            "With --against, the command instead runs benchmarks of two builds in pairs, which suits a"
+                    + " noisy machine.",
+            "The exit code is 1 if the runtime is slower than --allow permits."
+        })
 public final class GuardCommand implements Callable<Integer> {
 
     private static final int CALIBRATION_WARM = 20;
@@ -41,15 +49,19 @@ public final class GuardCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow",
-            description = "Sets the lowest acceptable fraction of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5, or 0.95 with --against.")
+            description = "Sets the lowest acceptable fraction of a recorded ratio, or of the other build's speed,"
+                    + " from 0 to 1. Default: 0.5, or 0.95 with --against.")
     private @Nullable Double allow;
 
-    @Option(names = "--rounds", description = "Sets how many times each benchmark is measured. Default: 15, or 6 with --against.")
+    @Option(
+            names = "--rounds",
+            description = "Sets how many times each benchmark is measured. Default: 15, or 6 with --against.")
     private @Nullable Integer rounds;
 
     @Option(
             names = "--warm-seconds",
-            description = "Sets the length of each warm-up, in seconds. Default: 6, or each benchmark's own default with --against.")
+            description = "Sets the length of each warm-up, in seconds. Default: 6, or each benchmark's own default"
+                    + " with --against.")
     private @Nullable Integer warmSeconds;
 
     @Option(
@@ -62,13 +74,15 @@ public final class GuardCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             paramLabel = "FIGURE",
-            description = "Selects benchmarks from merge, submit, metg and graphs. This option requires --against. Default: all.")
+            description = "Selects benchmarks from merge, submit, metg and graphs. This option requires --against."
+                    + " Default: all.")
     private List<PairedFigure> only = new ArrayList<>();
 
     @Option(
             names = "--with",
             paramLabel = "OPTION",
-            description = "Passes an option to the benchmarks of both builds, as in --with=--runs=3. This option requires --against and can be repeated.")
+            description = "Passes an option to the benchmarks of both builds, as in --with=--runs=3. This option"
+                    + " requires --against and can be repeated.")
     private List<String> with = new ArrayList<>();
 
     @Mixin
@@ -143,7 +157,8 @@ public final class GuardCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         terminal.error("the runtime has become slower: " + String.join(", ", slower) + " below " + allow()
-                + " of what was recorded. Run it again on a quiet machine; if the slowdown persists, find the change that caused it");
+                + " of what was recorded. Run it again on a quiet machine; if the slowdown persists, find"
+                + " the change that caused it");
         return ExitCode.FAILED;
     }
 

@@ -38,7 +38,12 @@ import picocli.CommandLine.Option;
 /** The benchmark of learning. The runs take five seeds and test folds in turn, and the value that is compared is their mean accuracy. */
 @Command(
         name = "learn",
-        description = {"Measures the training time and accuracy of models.", "The cases cover numeric features, categorical features, text and rare events. The report shows the median time from stored rows to a model, and the mean accuracy on held-out rows. The runs cycle through five seeds and splits."})
+        description = {
+            "Measures the training time and accuracy of models.",
+            "The cases cover numeric features, categorical features, text and rare events. The report"
+                    + " shows the median time from stored rows to a model, and the mean accuracy on held-out rows."
+                    + " The runs cycle through five seeds and splits."
+        })
 public final class LearnBenchCommand implements Callable<Integer> {
 
     private static final double ACCURACY_THAT_MAY_LACK = 0.005;
@@ -53,7 +58,8 @@ public final class LearnBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--rows",
-            description = "Sets the number of training rows. The categorical cases use twice as many, while the text cases, the deep forest and the SVM use a fifth. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of training rows. The categorical cases use twice as many, while the text"
+                    + " cases, the deep forest and the SVM use a fifth. Default: ${DEFAULT-VALUE}.")
     private int rows = 100_000;
 
     @Mixin

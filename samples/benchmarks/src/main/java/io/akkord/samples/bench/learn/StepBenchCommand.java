@@ -34,7 +34,11 @@ import picocli.CommandLine.Option;
 /** What a second worker brings to a network, and what it costs to cut a step into tasks. */
 @Command(
         name = "network",
-        description = {"Measures a training step of a convolutional network.", "The step runs unsharded on one worker process, and in two shards on one and on two workers. A sharded step with almost no computation shows the overhead. All times are medians."})
+        description = {
+            "Measures a training step of a convolutional network.",
+            "The step runs unsharded on one worker process, and in two shards on one and on two workers."
+                    + " A sharded step with almost no computation shows the overhead. All times are medians."
+        })
 public final class StepBenchCommand implements Callable<Integer> {
     private static final Layout IMAGES = Layout.ofShape(3, 16, 16);
     private static final int BATCHES = 4;
@@ -52,13 +56,20 @@ public final class StepBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--batch", description = "Sets the number of images (3 x 16 x 16) in each step. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--batch",
+            description = "Sets the number of images (3 x 16 x 16) in each step. Default: ${DEFAULT-VALUE}.")
     private int batch = 128;
 
-    @Option(names = "--epochs", description = "Sets the number of epochs in each run. An epoch has " + BATCHES + " steps. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--epochs",
+            description = "Sets the number of epochs in each run. An epoch has " + BATCHES
+                    + " steps. Default: ${DEFAULT-VALUE}.")
     private int epochs = 8;
 
-    @Option(names = "--runs", description = "Sets the number of measured runs, which follow one warm-up run. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--runs",
+            description = "Sets the number of measured runs, which follow one warm-up run. Default: ${DEFAULT-VALUE}.")
     private int runs = 3;
 
     @Mixin
@@ -93,7 +104,8 @@ public final class StepBenchCommand implements Callable<Integer> {
         }
         terminal.say(String.format(
                 Locale.ROOT,
-                "a step takes %.1f ms unsharded; in two shards %.1f ms on one worker and %.1f ms on two: %.2f times as fast; overhead %.2f ms",
+                "a step takes %.1f ms unsharded; in two shards %.1f ms on one worker and %.1f ms on two:"
+                        + " %.2f times as fast; overhead %.2f ms",
                 unsharded,
                 one,
                 two,

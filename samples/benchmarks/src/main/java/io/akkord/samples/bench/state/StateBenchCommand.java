@@ -24,22 +24,31 @@ import picocli.CommandLine.Spec;
 /** The cost of a batch in a small and in a large state, as a command. */
 @Command(
         name = "state",
-        description = {"Measures a stream with small and with large keyed state.", "Each micro-batch updates 1,000 random keys, and the resulting sums are checked. The stream runs with a journal, in a separate JVM with a heap of 512 MiB."})
+        description = {
+            "Measures a stream with small and with large keyed state.",
+            "Each micro-batch updates 1,000 random keys, and the resulting sums are checked. The stream"
+                    + " runs with a journal, in a separate JVM with a heap of 512 MiB."
+        })
 public final class StateBenchCommand implements Callable<Integer> {
 
     private static final JvmFlags FLAGS = JvmFlags.AS_LAUNCHED.with("-Xmx512m");
 
     private final Terminal terminal;
 
-    @Option(names = "--small-keys", description = "Sets the number of keys in the small state. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--small-keys",
+            description = "Sets the number of keys in the small state. Default: ${DEFAULT-VALUE}.")
     private int smallKeys = 10_000;
 
-    @Option(names = "--large-keys", description = "Sets the number of keys in the large state. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--large-keys",
+            description = "Sets the number of keys in the large state. Default: ${DEFAULT-VALUE}.")
     private int largeKeys = 10_000_000;
 
     @Option(
             names = "--batches",
-            description = "Sets the number of measured micro-batches for each state size. At least every 100th micro-batch takes a snapshot. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of measured micro-batches for each state size. At least every 100th"
+                    + " micro-batch takes a snapshot. Default: ${DEFAULT-VALUE}.")
     private int batches = 1_000;
 
     @Option(names = "--forked", hidden = true, description = "Runs the measurement in this JVM.")

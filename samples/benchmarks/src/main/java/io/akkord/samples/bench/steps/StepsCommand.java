@@ -29,7 +29,13 @@ import picocli.CommandLine.Option;
 /** The comparison of durable steps with DBOS, as a command. */
 @Command(
         name = "steps",
-        description = {"Compares the latency of durable steps with DBOS.", "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL server. The cases are a named graph with one effect and a workflow with many sequential effects.", "Each system runs in its own JVM, and Maven downloads DBOS. The benchmark takes about ten minutes."})
+        description = {
+            "Compares the latency of durable steps with DBOS.",
+            "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL"
+                    + " server. The cases are a named graph with one effect and a workflow with many sequential"
+                    + " effects.",
+            "Each system runs in its own JVM, and Maven downloads DBOS. The benchmark takes about ten" + " minutes."
+        })
 public final class StepsCommand implements Callable<Integer> {
 
     private static final String DBOS = "dbos";
@@ -41,33 +47,47 @@ public final class StepsCommand implements Callable<Integer> {
 
     @Option(
             names = "--rounds",
-            description = "Sets the number of rounds in each measurement. A round runs either single effects for one second, or one workflow. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of rounds in each measurement. A round runs either single effects for one"
+                    + " second, or one workflow. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
     @Option(
             names = "--early-seconds",
-            description = "Sets how many seconds each JVM runs before the early measurement, including its startup. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds each JVM runs before the early measurement, including its startup."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int earlySeconds = 15;
 
-    @Option(names = "--warm-seconds", description = "Sets how many seconds each JVM runs before the warm measurement, including its startup. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm-seconds",
+            description = "Sets how many seconds each JVM runs before the warm measurement, including its startup."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 150;
 
     @Option(
             names = "--postgresql",
             paramLabel = "URL",
-            description = "Specifies the JDBC URL of a database in which two schemas are created and dropped. The password is read from AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs each commit.")
+            description = "Specifies the JDBC URL of a database in which two schemas are created and dropped. The"
+                    + " password is read from AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs"
+                    + " each commit.")
     private @Nullable String url;
 
-    @Option(names = "--postgresql-user", paramLabel = "NAME", description = "Specifies the database user. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--postgresql-user",
+            paramLabel = "NAME",
+            description = "Specifies the database user. Default: ${DEFAULT-VALUE}.")
     private String user = "akkord";
 
-    @Option(names = "--java-option", paramLabel = "OPTION", description = "Passes an option to all three JVMs. This option can be repeated.")
+    @Option(
+            names = "--java-option",
+            paramLabel = "OPTION",
+            description = "Passes an option to all three JVMs. This option can be repeated.")
     private List<String> javaOptions = new ArrayList<>();
 
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "Specifies the directory with the benchmark programs of other systems. Default: samples/benchmarks/peers in this checkout.")
+            description = "Specifies the directory with the benchmark programs of other systems. Default:"
+                    + " samples/benchmarks/peers in this checkout.")
     private Path peers = Path.of(System.getenv().getOrDefault("AKKORD_LAUNCHER", "akkord"))
             .resolveSibling("samples/benchmarks/peers");
 

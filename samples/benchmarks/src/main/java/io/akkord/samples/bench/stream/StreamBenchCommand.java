@@ -23,17 +23,26 @@ import picocli.CommandLine.Option;
 /** The benchmark of streams as a command. */
 @Command(
         name = "stream",
-        description = {"Measures the throughput and latency of a Kafka stream.", "The stream reads one topic and writes another on a real broker, which Maven downloads."})
+        description = {
+            "Measures the throughput and latency of a Kafka stream.",
+            "The stream reads one topic and writes another on a real broker, which Maven downloads."
+        })
 public final class StreamBenchCommand implements Callable<Integer> {
 
     private static final int FEWEST_CLICKS = 300_000;
 
     private final Terminal terminal;
 
-    @Option(names = "--clicks", description = "Sets the number of clicks that are preloaded into the topic to measure throughput. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--clicks",
+            description = "Sets the number of clicks that are preloaded into the topic to measure throughput. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private long clicks = 6_000_000;
 
-    @Option(names = "--seconds", description = "Sets for how many seconds clicks are produced to measure latency. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seconds",
+            description =
+                    "Sets for how many seconds clicks are produced to measure latency. Default: ${DEFAULT-VALUE}.")
     private int seconds = 40;
 
     @Option(

@@ -24,7 +24,12 @@ import picocli.CommandLine.Option;
 /** The benchmark of tables as a command. */
 @Command(
         name = "tables",
-        description = {"Measures table queries on CSV and Parquet files.", "The cases are group-by, join, sort and a query of ten rows. The report shows the median time to read the files and compute the result.", "The exit code is 0 only if all results are correct."})
+        description = {
+            "Measures table queries on CSV and Parquet files.",
+            "The cases are group-by, join, sort and a query of ten rows. The report shows the median"
+                    + " time to read the files and compute the result.",
+            "The exit code is 0 only if all results are correct."
+        })
 public final class TableBenchCommand implements Callable<Integer> {
     private static final String TEN_ROWS = "ten-rows";
 
@@ -33,7 +38,8 @@ public final class TableBenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Selects the cases whose names contain this string, such as csv, group-1m or ten-rows. Default: all.")
+            description = "Selects the cases whose names contain this string, such as csv, group-1m or ten-rows."
+                    + " Default: all.")
     private List<String> only = List.of("");
 
     @Option(names = "--rows", description = "Sets the number of rows in the large table. Default: ${DEFAULT-VALUE}.")

@@ -27,7 +27,14 @@ import picocli.CommandLine.Option;
 /** Graphs in the style of Task Bench as a command. */
 @Command(
         name = "taskbench",
-        description = {"Measures graphs in the style of Task Bench.", "The graphs run in this JVM or on worker processes, and every task checks its inputs. Time is measured from submission, including compilation, until the client has the result.", "With --metg, the benchmark finds the minimum effective task granularity: the task duration at which the machine reaches half of its peak performance. This duration is the wall time multiplied by the number of cores, divided by the number of tasks."})
+        description = {
+            "Measures graphs in the style of Task Bench.",
+            "The graphs run in this JVM or on worker processes, and every task checks its inputs. Time"
+                    + " is measured from submission, including compilation, until the client has the result.",
+            "With --metg, the benchmark finds the minimum effective task granularity: the task duration"
+                    + " at which the machine reaches half of its peak performance. This duration is the wall time"
+                    + " multiplied by the number of cores, divided by the number of tasks."
+        })
 public final class TaskBenchCommand implements Callable<Integer> {
 
     private static final double MICROS_A_SECOND = 1e6;
@@ -40,7 +47,9 @@ public final class TaskBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--pattern", description = "Selects the pattern of dependencies between steps. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--pattern",
+            description = "Selects the pattern of dependencies between steps. Default: ${DEFAULT-VALUE}.")
     private String pattern = "stencil_1d";
 
     @Option(names = "--steps", description = "Sets the number of time steps. Default: ${DEFAULT-VALUE}.")
@@ -49,34 +58,54 @@ public final class TaskBenchCommand implements Callable<Integer> {
     @Option(names = "--width", description = "Sets the number of tasks in each step. Default: one per slot.")
     private @Nullable Integer width;
 
-    @Option(names = "--radix", description = "Sets the number of inputs per task in the patterns nearest, spread and random_nearest. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--radix",
+            description = "Sets the number of inputs per task in the patterns nearest, spread and random_nearest."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int radix = 5;
 
-    @Option(names = "--graphs", description = "Sets the number of graphs that run concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--graphs",
+            description = "Sets the number of graphs that run concurrently. Default: ${DEFAULT-VALUE}.")
     private int graphs = 1;
 
-    @Option(names = "--output-bytes", description = "Sets the size of each result, which must be at least 16 bytes. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--output-bytes",
+            description = "Sets the size of each result, which must be at least 16 bytes. Default: ${DEFAULT-VALUE}.")
     private int outputBytes = 16;
 
-    @Option(names = "--kernel", description = "Selects the work that each task does: empty, compute_bound, memory_bound or load_imbalance.")
+    @Option(
+            names = "--kernel",
+            description = "Selects the work that each task does: empty, compute_bound, memory_bound or load_imbalance.")
     private TaskKernel.Kind kernel = TaskKernel.Kind.COMPUTE_BOUND;
 
-    @Option(names = "--iterations", description = "Sets the number of kernel iterations in each task. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--iterations",
+            description = "Sets the number of kernel iterations in each task. Default: ${DEFAULT-VALUE}.")
     private long iterations = 64;
 
-    @Option(names = "--longest", description = "Sets the number of kernel iterations at which --metg starts its search. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--longest",
+            description = "Sets the number of kernel iterations at which --metg starts its search. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private long longest = 1 << 16;
 
-    @Option(names = "--imbalance", description = "Sets the imbalance of the load_imbalance kernel, from 0 to 2. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--imbalance",
+            description = "Sets the imbalance of the load_imbalance kernel, from 0 to 2. Default: ${DEFAULT-VALUE}.")
     private double imbalance = 1;
 
-    @Option(names = "--scratch-bytes", description = "Sets the working set of the memory_bound kernel, in bytes. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--scratch-bytes",
+            description = "Sets the working set of the memory_bound kernel, in bytes. Default: ${DEFAULT-VALUE}.")
     private int scratchBytes = 1 << 24;
 
     @Option(names = "--no-fusion", description = "Runs each operation as a separate task.")
     private boolean noFusion;
 
-    @Option(names = "--metg", description = "Searches for the shortest task duration that reaches half of the peak performance.")
+    @Option(
+            names = "--metg",
+            description = "Searches for the shortest task duration that reaches half of the peak performance.")
     private boolean metg;
 
     @Mixin

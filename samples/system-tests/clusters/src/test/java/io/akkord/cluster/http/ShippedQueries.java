@@ -54,7 +54,9 @@ public final class ShippedQueries {
     }
 
     static List<String> ofManual() throws IOException {
-        return all(Pattern.compile("`(akkord_\\w+)`"), Files.readString(Path.of("../../../docs/guides/observability/monitoring.md")))
+        return all(
+                        Pattern.compile("`(akkord_\\w+)`"),
+                        Files.readString(Path.of("../../../docs/guides/observability/monitoring.md")))
                 .map(found -> found.group(1))
                 .toList();
     }

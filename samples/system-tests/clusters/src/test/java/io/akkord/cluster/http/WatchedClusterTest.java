@@ -197,7 +197,9 @@ class WatchedClusterTest {
                 .extracting(line -> line.get("attempt").intValue() + " "
                         + line.get("message").asText())
                 .containsSubsequence(
-                        lastTry - 1 + " " + Work.ODD_TEXT, lastTry + " " + Work.ODD_TEXT, lastTry + " the task threw an exception");
+                        lastTry - 1 + " " + Work.ODD_TEXT,
+                        lastTry + " " + Work.ODD_TEXT,
+                        lastTry + " the task threw an exception");
         assertThat(lines).allSatisfy(line -> {
             assertThat(line.get("task").numberValue()).isEqualTo(0);
             assertThat(line.get("node").asText()).isEqualTo(workerAddress);

@@ -97,10 +97,12 @@ final class UserProjectsTest {
         Run run = UserProject.resolve("tables", directory).run();
 
         assertThat(run.out()).as(run.err()).isEqualTo("[Total[city=Bonn, price=3.5]]\n");
-        assertThat(run.err()).containsOnlyOnce("guessed about").contains("sales.csv", "else set header");
+        assertThat(run.err())
+                .containsOnlyOnce("guessed the format of")
+                .contains("sales.csv", "to override, set header");
         assertThat(run.err().lines())
-                .allMatch(line ->
-                        line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|.*guessed.*|  .*; else set .*|"));
+                .allMatch(line -> line.startsWith(NO_LOGGING)
+                        || line.matches("WARNING: .*|.*guessed.*|  .*; to override, set .*|"));
     }
 
     @Test

@@ -88,7 +88,8 @@ class PostgresPreflightTest {
     void tablesOfANewerProgramAreRefused() throws SQLException {
         PostgresAccess newer = SharedServer.journal();
         execute(newer, "UPDATE " + newer.schema() + ".journal_schema SET version = 99");
-        assertRefused(newer, "its tables have version 99").hasMessageContaining("use an Akkord release at least as new");
+        assertRefused(newer, "its tables have version 99")
+                .hasMessageContaining("use an Akkord release at least as new");
     }
 
     /** Rights on the tables are not enough: the numbers of events come from a sequence. */

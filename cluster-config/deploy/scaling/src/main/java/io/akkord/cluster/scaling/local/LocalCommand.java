@@ -13,7 +13,10 @@ import picocli.CommandLine.Parameters;
 /** Adds {@code akkord scale local}. */
 @Command(
         name = "local",
-        description = {"Scales worker processes on this machine.", "By default, the workers divide the machine's processors and half of its memory among themselves."})
+        description = {
+            "Scales worker processes on this machine.",
+            "By default, the workers divide the machine's processors and half of its memory among" + " themselves."
+        })
 public final class LocalCommand extends ScaleCommand {
 
     @Parameters(paramLabel = "OPTION", description = WorkerCommand.OPTIONS)

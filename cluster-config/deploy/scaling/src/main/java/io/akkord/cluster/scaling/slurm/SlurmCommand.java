@@ -19,13 +19,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Adds {@code akkord scale slurm}. */
-@Command(name = "slurm", description = {"Scales workers that run as SLURM jobs.", "The command needs sbatch, squeue and scancel on the PATH, so it usually runs on a login node."})
+@Command(
+        name = "slurm",
+        description = {
+            "Scales workers that run as SLURM jobs.",
+            "The command needs sbatch, squeue and scancel on the PATH, so it usually runs on a login" + " node."
+        })
 public final class SlurmCommand extends ScaleCommand {
 
     @Option(
             names = "--header",
             paramLabel = "FILE",
-            description = "Reads the start of each job script from this file: #SBATCH lines, followed by commands such as module load.")
+            description = "Reads the start of each job script from this file: #SBATCH lines, followed by commands such"
+                    + " as module load.")
     private @Nullable Path header;
 
     @Option(names = "--dry-run", description = "Prints the job script without submitting a job.")

@@ -180,7 +180,8 @@ public final class GraphActions {
         if (types.get(0).matches("java\\.util\\.\\w*(List|Set|Map|Collection|Queue|Deque|Optional)")) {
             throw new GraphRejectedException(
                     "the graph waits for a " + types.get(0) + ", whose element type is not known. If it expects"
-                            + " strings, booleans, Integers, Doubles, lists and maps as they are parsed from JSON, confirm that by specifying the type");
+                            + " strings, booleans, Integers, Doubles, lists and maps as they are parsed from"
+                            + " JSON, confirm that by specifying the type");
         }
         return types.get(0);
     }

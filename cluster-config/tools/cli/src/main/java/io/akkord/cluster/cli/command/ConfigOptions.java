@@ -65,8 +65,8 @@ public final class ConfigOptions {
     /** A directory as {@code akkord certs} makes it, and with it the profile {@code secure}. */
     public ConfigOptions certificates(Path directory) {
         if (!Files.isDirectory(directory)) {
-            throw new SettingsException(
-                    "--certs " + directory + " is not a directory; create the certificates with: akkord certs --out " + directory);
+            throw new SettingsException("--certs " + directory
+                    + " is not a directory; create the certificates with: akkord certs --out " + directory);
         }
         return option("--certs", "akkord.tls.directory", directory.toString()).profiles(List.of("secure"));
     }

@@ -18,7 +18,8 @@ final class ConnectionOptions {
             names = "--cluster",
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Connects to these coordinators, separated by commas. Default, if the command needs a cluster: the environment variable AKKORD_CLUSTER, or else 127.0.0.1:2551.")
+            description = "Connects to these coordinators, separated by commas. Default, if the command needs a"
+                    + " cluster: the environment variable AKKORD_CLUSTER, or else 127.0.0.1:2551.")
     private List<String> cluster = new ArrayList<>();
 
     @Option(
@@ -30,13 +31,15 @@ final class ConnectionOptions {
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "Reads the cluster's secret from this file. Use this option for a cluster without TLS that runs under another account. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
+            description = "Reads the cluster's secret from this file. Use this option for a cluster without TLS that"
+                    + " runs under another account. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
     private List<Path> secret = new ArrayList<>();
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "Authenticates with the user token in this file. Default: the file in the environment variable AKKORD_TOKEN_FILE.")
+            description = "Authenticates with the user token in this file. Default: the file in the environment"
+                    + " variable AKKORD_TOKEN_FILE.")
     private List<Path> token = new ArrayList<>();
 
     List<HostPort> addresses() {

@@ -6,7 +6,11 @@ import picocli.CommandLine.Parameters;
 /** The graph that a command asks a cluster about. */
 public final class GraphArgument {
 
-    @Parameters(index = "0", paramLabel = "GRAPH", converter = GraphIdConverter.class, description = "Selects the graph by its id.")
+    @Parameters(
+            index = "0",
+            paramLabel = "GRAPH",
+            converter = GraphIdConverter.class,
+            description = "Selects the graph by its id.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private GraphId id;
 

@@ -45,20 +45,28 @@ public final class JournalOptions {
     @Option(
             names = "--directory",
             paramLabel = "DIR",
-            description = "Uses the journal in this coordinator directory. Default: .akkord, or the directory below .akkord/runs that contains GRAPH.")
+            description = "Uses the journal in this coordinator directory. Default: .akkord, or the directory below"
+                    + " .akkord/runs that contains GRAPH.")
     private @Nullable Path directory;
 
     @Option(
             names = "--profile",
             split = ",",
             paramLabel = "PROFILE",
-            description = "Applies the coordinator's configuration profiles. With the profile postgresql, the command uses the journal in the database.")
+            description = "Applies the coordinator's configuration profiles. With the profile postgresql, the command"
+                    + " uses the journal in the database.")
     private List<String> profiles = new ArrayList<>();
 
-    @Option(names = "--conf", paramLabel = "FILE", description = "Reads the coordinator's settings from this HOCON file.")
+    @Option(
+            names = "--conf",
+            paramLabel = "FILE",
+            description = "Reads the coordinator's settings from this HOCON file.")
     private @Nullable Path conf;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides one setting. You can repeat this option.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Overrides one setting. You can repeat this option.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Prints the output as JSON, with one object per line.")
@@ -331,7 +339,8 @@ public final class JournalOptions {
     public static void requireBegin(String graph, StoredEvent<GraphEvent> stored, boolean isFirst) {
         if (isFirst && stored.event() instanceof GraphEvent.ResultsCarried) {
             throw new GraphNotFoundException("the journal of graph " + graph + " begins at event " + stored.number()
-                    + ": its earlier history was deleted, so the run cannot be analyzed. Raise akkord.journal.keep-events to keep complete histories for analysis");
+                    + ": its earlier history was deleted, so the run cannot be analyzed. Raise"
+                    + " akkord.journal.keep-events to keep complete histories for analysis");
         }
     }
 

@@ -31,7 +31,8 @@ final class ActionTarget {
             arity = "0..1",
             paramLabel = "GRAPH",
             converter = GraphIdConverter.class,
-            description = "Selects one graph by its id. Omit the id to select graphs with filters such as --prefix or --state.")
+            description = "Selects one graph by its id. Omit the id to select graphs with filters such as --prefix or"
+                    + " --state.")
     private @Nullable GraphId graph;
 
     @Mixin

@@ -28,7 +28,8 @@ public final class Answers {
         } catch (TimeoutException e) {
             throw new ClusterUnavailableException("the cluster did not answer within " + SECONDS
                     + " s. Its coordinator may be starting or overloaded: try again, or look at its log. If the cluster"
-                    + " uses TLS, give --certs DIR; if it cannot reach this machine at the address that the command chose, specify another with --set akkord.host=ADDRESS");
+                    + " uses TLS, give --certs DIR; if it cannot reach this machine at the address that the"
+                    + " command chose, specify another with --set akkord.host=ADDRESS");
         }
     }
 

@@ -12,7 +12,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "cancel", description = {"Cancels graphs.", "The running tasks of a cancelled graph are interrupted, and then its cleanup tasks run."})
+@Command(
+        name = "cancel",
+        description = {
+            "Cancels graphs.",
+            "The running tasks of a cancelled graph are interrupted, and then its cleanup tasks run."
+        })
 public final class CancelCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -20,7 +25,10 @@ public final class CancelCommand implements Callable<Integer> {
     @Mixin
     private final ActionTarget target = new ActionTarget();
 
-    @Option(names = "--reason", defaultValue = "by akkord cancel", description = "Records this reason for the cancellation in the journal. Default: \"${DEFAULT-VALUE}\".")
+    @Option(
+            names = "--reason",
+            defaultValue = "by akkord cancel",
+            description = "Records this reason for the cancellation in the journal. Default: \"${DEFAULT-VALUE}\".")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String reason;
 

@@ -13,7 +13,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "delete",
-        description = {"Deletes a finished graph and its results.", "The command also deletes published and scattered values. To delete a graph that is still running, cancel the graph first."})
+        description = {
+            "Deletes a finished graph and its results.",
+            "The command also deletes published and scattered values. To delete a graph that is still"
+                    + " running, cancel the graph first."
+        })
 public final class DeleteCommand implements Callable<Integer> {
 
     private final CommandContext context;

@@ -19,7 +19,14 @@ import picocli.CommandLine.Parameters;
 /** From the journal's directory if no process has it open; else, or if a cluster is named, by asking the coordinator. */
 @Command(
         name = "explain",
-        description = {"Explains the run time of a graph or the scheduling of a task.", "For a graph, the command shows the critical path, the time per operation, the idle time of slots and the bytes transferred.", "For a task, the command shows the candidate workers with their scores, what the task waited for, and its attempts.", "The command reads the journal directly, or asks the coordinator if the journal is in use."})
+        description = {
+            "Explains the run time of a graph or the scheduling of a task.",
+            "For a graph, the command shows the critical path, the time per operation, the idle time of"
+                    + " slots and the bytes transferred.",
+            "For a task, the command shows the candidate workers with their scores, what the task waited"
+                    + " for, and its attempts.",
+            "The command reads the journal directly, or asks the coordinator if the journal is in use."
+        })
 public final class ExplainCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,7 +41,8 @@ public final class ExplainCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "TASK",
-            description = "Selects a task by its key, its output name or its number. Default: the command explains the entire graph.")
+            description = "Selects a task by its key, its output name or its number. Default: the command explains the"
+                    + " entire graph.")
     private @Nullable String task;
 
     public ExplainCommand(CommandContext context) {

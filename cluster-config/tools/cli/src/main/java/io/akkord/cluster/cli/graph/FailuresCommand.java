@@ -19,7 +19,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "failures",
-        description = {"Shows the failed tasks of a graph, grouped by cause.", "A cause is a combination of an operation, an exception class and the line that threw the exception.", "The command reads the journal directly, or asks the coordinator if the journal is in use."})
+        description = {
+            "Shows the failed tasks of a graph, grouped by cause.",
+            "A cause is a combination of an operation, an exception class and the line that threw the" + " exception.",
+            "The command reads the journal directly, or asks the coordinator if the journal is in use."
+        })
 public final class FailuresCommand implements Callable<Integer> {
 
     /** Causes for people; JSON has all. */

@@ -26,7 +26,12 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "list",
-        description = {"Lists the graphs and streams of a cluster.", "For each graph, the list shows the state, the age and the owner. For each stream, it shows the throughput, lag, watermark and state size.", "Without filters, the list has all unfinished graphs and the last 20 finished graphs."})
+        description = {
+            "Lists the graphs and streams of a cluster.",
+            "For each graph, the list shows the state, the age and the owner. For each stream, it shows"
+                    + " the throughput, lag, watermark and state size.",
+            "Without filters, the list has all unfinished graphs and the last 20 finished graphs."
+        })
 public final class ListCommand implements Callable<Integer> {
 
     private static final int EXPLAINED = 20;
@@ -108,8 +113,8 @@ public final class ListCommand implements Callable<Integer> {
                     .forEach(status ->
                             terminal.say(status.id() + ": " + status.message().orElse("")));
             if (held.size() > EXPLAINED) {
-                terminal.say("For the other " + (held.size() - EXPLAINED)
-                        + " blocked graphs, see: akkord status GRAPH");
+                terminal.say(
+                        "For the other " + (held.size() - EXPLAINED) + " blocked graphs, see: akkord status GRAPH");
             }
         }
     }

@@ -33,7 +33,8 @@ final class ListFilter {
             split = ",",
             paramLabel = "STATE",
             converter = StateConverter.class,
-            description = "Selects graphs in one of these states or conditions, such as running, failed or waits-for-code.")
+            description = "Selects graphs in one of these states or conditions, such as running, failed or"
+                    + " waits-for-code.")
     private List<String> states = new ArrayList<>();
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Selects graphs whose id starts with this prefix.")
@@ -42,7 +43,10 @@ final class ListFilter {
     @Option(names = "--owner", paramLabel = "NAME", description = "Selects graphs that this user or account submitted.")
     private @Nullable String owner;
 
-    @Option(names = "--program", paramLabel = "TEXT", description = "Selects graphs submitted by a program whose main class name contains this string.")
+    @Option(
+            names = "--program",
+            paramLabel = "TEXT",
+            description = "Selects graphs submitted by a program whose main class name contains this string.")
     private @Nullable String program;
 
     @Option(

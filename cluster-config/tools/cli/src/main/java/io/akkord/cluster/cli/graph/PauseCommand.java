@@ -9,14 +9,20 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "pause",
-        description = {"Pauses graphs.", "Tasks that are already running finish, but no new tasks start until you run \"akkord resume\"."})
+        description = {
+            "Pauses graphs.",
+            "Tasks that are already running finish, but no new tasks start until you run \"akkord" + " resume\"."
+        })
 public final class PauseCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     private final ActionTarget target = new ActionTarget();
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Records a reason for the pause, which appears in the graph's status.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Records a reason for the pause, which appears in the graph's status.")
     private String reason = "";
 
     public PauseCommand(CommandContext context) {

@@ -34,7 +34,11 @@ public final class ResultCommand implements Callable<Integer> {
     @Mixin
     private final GraphArgument graph = new GraphArgument();
 
-    @Parameters(index = "1..*", arity = "0..1", paramLabel = "KEY", description = "Selects one task by its key. Default: the command prints all outputs of the graph.")
+    @Parameters(
+            index = "1..*",
+            arity = "0..1",
+            paramLabel = "KEY",
+            description = "Selects one task by its key. Default: the command prints all outputs of the graph.")
     private List<String> key = new ArrayList<>();
 
     @Option(

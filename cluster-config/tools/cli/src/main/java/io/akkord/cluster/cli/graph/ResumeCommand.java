@@ -19,7 +19,12 @@ import picocli.CommandLine.Option;
 /** Resumes a graph that needs the decision of an operator. */
 @Command(
         name = "resume",
-        description = {"Resumes paused, failed or blocked graphs.", "By default, the command resumes paused graphs. Its options resume graphs that have failed, whose code has changed, or whose replay has diverged from the journal.", "After any other interruption, such as a crash, a graph resumes automatically."})
+        description = {
+            "Resumes paused, failed or blocked graphs.",
+            "By default, the command resumes paused graphs. Its options resume graphs that have failed,"
+                    + " whose code has changed, or whose replay has diverged from the journal.",
+            "After any other interruption, such as a crash, a graph resumes automatically."
+        })
 public final class ResumeCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -29,7 +34,11 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-changed",
-            description = {"Runs the remaining tasks with the code that the workers have now. The journal records who accepted the change.", "Results that the old code has already recorded stay unchanged."})
+            description = {
+                "Runs the remaining tasks with the code that the workers have now. The journal records who"
+                        + " accepted the change.",
+                "Results that the old code has already recorded stay unchanged."
+            })
     private boolean acceptChanged;
 
     @Option(
@@ -45,12 +54,15 @@ public final class ResumeCommand implements Callable<Integer> {
 
         @Option(
                 names = "--same-call",
-                description = "Resolves a diverged replay by treating the new call in the graph's status as the recorded call. The new call returns the recorded result and does not run.")
+                description =
+                        "Resolves a diverged replay by treating the new call in the graph's status as the recorded"
+                                + " call. The new call returns the recorded result and does not run.")
         private boolean sameCall;
 
         @Option(
                 names = "--abandon-call",
-                description = "Resolves a diverged replay by abandoning the recorded call in the graph's status. The effect of the recorded call is not undone, and the new call runs.")
+                description = "Resolves a diverged replay by abandoning the recorded call in the graph's status. The"
+                        + " effect of the recorded call is not undone, and the new call runs.")
         private boolean abandonCall;
 
         GraphHandle.Resolution resolution() {
@@ -69,8 +81,8 @@ public final class ResumeCommand implements Callable<Integer> {
 
     private GraphAction action() {
         if (divergence != null || (failed && acceptChanged)) {
-            throw target.usage(
-                    "filters and --dry-run can be combined with at most one of --failed and --accept-changed, and not with --same-call or --abandon-call");
+            throw target.usage("filters and --dry-run can be combined with at most one of --failed and"
+                    + " --accept-changed, and not with --same-call or --abandon-call");
         }
         if (acceptChanged) {
             return GraphActions.acceptChangedCode();

@@ -8,7 +8,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "retry",
-        description = {"Retries failed tasks immediately.", "In a failed graph, the failed tasks run again. In a retrying graph, the next attempts start without waiting for the backoff."})
+        description = {
+            "Retries failed tasks immediately.",
+            "In a failed graph, the failed tasks run again. In a retrying graph, the next attempts start"
+                    + " without waiting for the backoff."
+        })
 public final class RetryCommand implements Callable<Integer> {
     private final CommandContext context;
 

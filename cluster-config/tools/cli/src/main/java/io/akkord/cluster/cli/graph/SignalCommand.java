@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "signal",
-        description = {"Sends a signal to graphs that are waiting for it.", "A worker converts the value to the expected type, so the command does not need the program's classes."})
+        description = {
+            "Sends a signal to graphs that are waiting for it.",
+            "A worker converts the value to the expected type, so the command does not need the" + " program's classes."
+        })
 public final class SignalCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -31,13 +34,16 @@ public final class SignalCommand implements Callable<Integer> {
     @Option(
             names = "--type",
             paramLabel = "CLASS",
-            description = "Sets the class of the value, such as java.lang.String. With this option, graphs that are not yet waiting for the signal receive it too. Default: the type that the graph is waiting for.")
+            description = "Sets the class of the value, such as java.lang.String. With this option, graphs that are"
+                    + " not yet waiting for the signal receive it too. Default: the type that the graph is waiting"
+                    + " for.")
     private @Nullable String type;
 
     @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
-            description = "Makes the command safe to repeat, because a graph accepts only the first signal with the same name and key.")
+            description = "Makes the command safe to repeat, because a graph accepts only the first signal with the"
+                    + " same name and key.")
     private @Nullable String key;
 
     public SignalCommand(CommandContext context) {

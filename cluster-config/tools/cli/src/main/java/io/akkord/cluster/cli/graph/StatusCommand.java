@@ -18,7 +18,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "status",
-        description = {"Shows the current state of a graph.", "The output lists the tasks that are running, waiting or being retried. For a hyperparameter search, it also ranks the candidates."})
+        description = {
+            "Shows the current state of a graph.",
+            "The output lists the tasks that are running, waiting or being retried. For a hyperparameter"
+                    + " search, it also ranks the candidates."
+        })
 public final class StatusCommand implements Callable<Integer> {
 
     private final CommandContext context;

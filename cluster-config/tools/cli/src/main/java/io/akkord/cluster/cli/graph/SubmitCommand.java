@@ -36,7 +36,12 @@ import picocli.CommandLine.Parameters;
 /** Runs a user's program here, connected to a cluster. */
 @Command(
         name = "submit",
-        description = {"Runs a program from a jar against a cluster.", "The main method runs in this command's JVM, where Akkord.connect() connects to the selected cluster.", "The jars are sent to workers that do not have them, provided that akkord.allow-code permits sent code."})
+        description = {
+            "Runs a program from a jar against a cluster.",
+            "The main method runs in this command's JVM, where Akkord.connect() connects to the selected" + " cluster.",
+            "The jars are sent to workers that do not have them, provided that akkord.allow-code permits"
+                    + " sent code."
+        })
 public final class SubmitCommand implements Callable<Integer> {
 
     private static final Duration FOREVER = Duration.ofDays(365);
@@ -50,18 +55,29 @@ public final class SubmitCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path jar;
 
-    @Parameters(index = "1..*", paramLabel = "ARG", description = "Passes these arguments to the main method. Write them after --.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ARG",
+            description = "Passes these arguments to the main method. Write them after --.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--main", paramLabel = "CLASS", description = "Sets the main class. Default: the main class in the jar's manifest.")
+    @Option(
+            names = "--main",
+            paramLabel = "CLASS",
+            description = "Sets the main class. Default: the main class in the jar's manifest.")
     private @Nullable String mainClass;
 
-    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Adds jars that the program depends on.")
+    @Option(
+            names = "--classpath",
+            split = "[:;]",
+            paramLabel = "JAR",
+            description = "Adds jars that the program depends on.")
     private List<Path> classpath = new ArrayList<>();
 
     @Option(
             names = "--wait",
-            description = "Waits for the submitted graphs after the main method returns. The exit code reports their outcome.")
+            description = "Waits for the submitted graphs after the main method returns. The exit code reports their"
+                    + " outcome.")
     private boolean wait;
 
     public SubmitCommand(CommandContext context) {

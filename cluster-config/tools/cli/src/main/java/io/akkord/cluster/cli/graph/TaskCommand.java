@@ -60,7 +60,10 @@ public abstract class TaskCommand implements Callable<Integer> {
 
     @Command(
             name = "logs",
-            description = {"Shows the recent output of a graph's tasks.", "The output includes the exceptions of failed attempts. Workers keep these lines in memory only."})
+            description = {
+                "Shows the recent output of a graph's tasks.",
+                "The output includes the exceptions of failed attempts. Workers keep these lines in memory" + " only."
+            })
     public static final class Logs extends TaskCommand {
         private static final DateTimeFormatter TIME =
                 new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
@@ -78,8 +81,8 @@ public abstract class TaskCommand implements Callable<Integer> {
                         cluster.json() ? ActivityView.json(line) : text.replaceAll("[\\p{Cc}&&[^\\t]]", "\uFFFD"));
             }
             if (activity.log().isEmpty()) {
-                terminal.say(
-                        "No worker has log lines for these tasks. A worker keeps recent lines in memory only, and captures the output of tasks only with akkord.worker.capture-output = on.");
+                terminal.say("No worker has log lines for these tasks. A worker keeps recent lines in memory"
+                        + " only, and captures the output of tasks only with akkord.worker.capture-output =" + " on.");
             }
         }
     }

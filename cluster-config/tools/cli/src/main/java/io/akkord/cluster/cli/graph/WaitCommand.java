@@ -12,7 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "wait", description = {"Waits until a graph has finished.", "The exit code is 0 if the graph completed, 1 if it failed, 4 if it was cancelled, and 5 if the wait timed out."})
+@Command(
+        name = "wait",
+        description = {
+            "Waits until a graph has finished.",
+            "The exit code is 0 if the graph completed, 1 if it failed, 4 if it was cancelled, and 5 if"
+                    + " the wait timed out."
+        })
 public final class WaitCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -28,7 +34,8 @@ public final class WaitCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             defaultValue = "365d",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-            description = "Stops waiting after this time, such as 90s or 1h30m. The graph keeps running. Default: 365d.")
+            description =
+                    "Stops waiting after this time, such as 90s or 1h30m. The graph keeps running. Default: 365d.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 

@@ -20,7 +20,12 @@ import picocli.CommandLine.Parameters;
 /** Compares two runs by what their journals say. */
 @Command(
         name = "diff",
-        description = {"Compares two runs.", "The command compares results, task states, the time per operation and the placement of tasks. It reads journals that no process has open.", "The exit code is 0 if both runs produced the same results, and 1 otherwise."})
+        description = {
+            "Compares two runs.",
+            "The command compares results, task states, the time per operation and the placement of"
+                    + " tasks. It reads journals that no process has open.",
+            "The exit code is 0 if both runs produced the same results, and 1 otherwise."
+        })
 public final class DiffCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -47,7 +52,8 @@ public final class DiffCommand implements Callable<Integer> {
     @Option(
             names = "--second-directory",
             paramLabel = "DIR",
-            description = "Reads the second run from this coordinator directory. Default: the directory of the first run.")
+            description = "Reads the second run from this coordinator directory. Default: the directory of the first"
+                    + " run.")
     private @Nullable Path secondDirectory;
 
     @Option(

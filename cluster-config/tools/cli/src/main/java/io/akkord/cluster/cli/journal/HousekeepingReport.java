@@ -40,13 +40,16 @@ final class HousekeepingReport {
         } else {
             plan.graphs().forEach(terminal::data);
         }
-        terminal.say((dryRun ? "Would delete " : "Deleted ") + HumanFormat.count(plan.graphs().size(), "graph") + ", "
+        terminal.say((dryRun ? "Would delete " : "Deleted ")
+                + HumanFormat.count(plan.graphs().size(), "graph") + ", "
                 + HumanFormat.count(plan.snapshotFiles().size(), "snapshot") + " and "
-                + HumanFormat.count(plan.checkpointFolders().size(), "directory", "directories") + " of stored results; " + HumanFormat.count(plan.kept(), "graph remains", "graphs remain") + "; "
+                + HumanFormat.count(plan.checkpointFolders().size(), "directory", "directories")
+                + " of stored results; " + HumanFormat.count(plan.kept(), "graph remains", "graphs remain") + "; "
                 + (dryRun ? (before >> 10) + " KiB are in use" : (before >> 10) + " KiB became " + (after >> 10)));
         if (!plan.unknownFolders().isEmpty()) {
-            terminal.say("Kept " + HumanFormat.count(plan.unknownFolders().size(), "directory", "directories") + " of stored results that this journal does not know, such as " + plan.unknownFolders().get(0)
-                    + "; delete them by hand if no other cluster uses them");
+            terminal.say("Kept " + HumanFormat.count(plan.unknownFolders().size(), "directory", "directories")
+                    + " of stored results that this journal does not know, such as "
+                    + plan.unknownFolders().get(0) + "; delete them by hand if no other cluster uses them");
         }
     }
 

@@ -23,7 +23,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "backup",
-        description = {"Backs up a running cluster.", "The command copies the journal, the stored results, the code that programs have sent and the state of streams into a new directory.", "Use \"akkord journal restore\" to restore the backup."})
+        description = {
+            "Backs up a running cluster.",
+            "The command copies the journal, the stored results, the code that programs have sent and"
+                    + " the state of streams into a new directory.",
+            "Use \"akkord journal restore\" to restore the backup."
+        })
 final class JournalBackupCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -31,13 +36,16 @@ final class JournalBackupCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "DIR", description = "Names the backup directory to create on this machine. The directory must not exist yet.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "Names the backup directory to create on this machine. The directory must not exist yet.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path directory;
 
     @Option(
             names = "--journal-only",
-            description = "Omits the stored results, for example because they are in a bucket that you retain separately. Sent code and streams are still copied.")
+            description = "Omits the stored results, for example because they are in a bucket that you retain"
+                    + " separately. Sent code and streams are still copied.")
     private boolean journalOnly;
 
     JournalBackupCommand(CommandContext context) {
@@ -91,28 +99,31 @@ final class JournalBackupCommand implements Callable<Integer> {
     }
 
     private void say(Backup.Report report, Terminal terminal) {
-        terminal.say("Copied " + HumanFormat.count(report.graphs(), "graph") + " (" + report.unfinished() + " unfinished), "
-                + HumanFormat.count(report.events(), "event") + " and " + HumanFormat.count(copied(report), "stored result") + " to " + directory);
+        terminal.say("Copied " + HumanFormat.count(report.graphs(), "graph") + " (" + report.unfinished()
+                + " unfinished), " + HumanFormat.count(report.events(), "event") + " and "
+                + HumanFormat.count(copied(report), "stored result") + " to " + directory);
         terminal.say("The backup has the sent code of " + HumanFormat.count(report.programs(), "program") + ", and "
                 + HumanFormat.bytes(report.stateBytes()) + " of stream state");
         if (journalOnly) {
-            terminal.say(
-                    "A restore also needs akkord.storage.checkpoints, with " + HumanFormat.count(report.results(), "stored result"));
+            terminal.say("A restore also needs akkord.storage.checkpoints, with "
+                    + HumanFormat.count(report.results(), "stored result"));
         }
         report.brokenStreams()
-                .forEach((stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
+                .forEach(
+                        (stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
         if (!report.missing().isEmpty()) {
-            terminal.error(
-                    HumanFormat.count(report.missing().size(), "stored result is", "stored results are") + " left out because the coordinator has no intact copy, starting with the result of " + report.missing().get(0)
-                            + "; check that all nodes share akkord.storage.checkpoints");
+            terminal.error(HumanFormat.count(report.missing().size(), "stored result is", "stored results are")
+                    + " left out because the coordinator has no intact copy, starting with the result of "
+                    + report.missing().get(0) + "; check that all nodes share akkord.storage.checkpoints");
         }
     }
 
     private void sayMissingCode(List<String> graphs, boolean servesCode) {
         if (!graphs.isEmpty()) {
             context.terminal()
-                    .error("the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph") + ", the first being "
+                    .error("the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph")
+                            + ", the first being "
                             + graphs.get(0)
                             + (servesCode
                                     ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"

@@ -10,7 +10,13 @@ import picocli.CommandLine.Spec;
 /** The commands that look after a journal. */
 @Command(
         name = "journal",
-        description = {"Inspects, backs up and maintains the journal.", "The journal is the log in which coordinators record the events of every graph.", "The subcommands list, show, prune and backup can work through a running coordinator (--cluster). Otherwise, a journal directory must not be open in another process. A journal in PostgreSQL can be read at any time."})
+        description = {
+            "Inspects, backs up and maintains the journal.",
+            "The journal is the log in which coordinators record the events of every graph.",
+            "The subcommands list, show, prune and backup can work through a running coordinator"
+                    + " (--cluster). Otherwise, a journal directory must not be open in another process. A journal"
+                    + " in PostgreSQL can be read at any time."
+        })
 public final class JournalCommand implements Runnable {
 
     @Spec

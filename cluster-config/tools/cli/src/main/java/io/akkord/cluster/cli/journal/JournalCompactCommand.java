@@ -12,7 +12,11 @@ import picocli.CommandLine.Option;
 /** Writes a journal anew without what nothing refers to. */
 @Command(
         name = "compact",
-        description = {"Rewrites the journal to reclaim disk space.", "Compaction removes ids without events, superseded snapshots, results of deleted graphs and superseded catalog entries. It deletes no event of a graph."})
+        description = {
+            "Rewrites the journal to reclaim disk space.",
+            "Compaction removes ids without events, superseded snapshots, results of deleted graphs and"
+                    + " superseded catalog entries. It deletes no event of a graph."
+        })
 final class JournalCompactCommand implements Callable<Integer> {
 
     private final CommandContext context;

@@ -14,7 +14,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "create-schema",
-        description = {"Creates the journal's tables in PostgreSQL.", "Existing tables are left unchanged. The default database is akkord at 127.0.0.1:5432, and the settings below akkord.journal.postgresql select another database."})
+        description = {
+            "Creates the journal's tables in PostgreSQL.",
+            "Existing tables are left unchanged. The default database is akkord at 127.0.0.1:5432, and"
+                    + " the settings below akkord.journal.postgresql select another database."
+        })
 final class JournalCreateSchemaCommand implements Callable<Integer> {
 
     private final CommandContext context;

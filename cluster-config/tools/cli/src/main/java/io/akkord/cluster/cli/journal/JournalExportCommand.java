@@ -23,7 +23,11 @@ import picocli.CommandLine.Parameters;
 /** Writes a graph into one file. */
 @Command(
         name = "export",
-        description = {"Exports a graph to a file.", "The file contains the graph's events, stored results, sent code and stream state, and is protected by checksums."})
+        description = {
+            "Exports a graph to a file.",
+            "The file contains the graph's events, stored results, sent code and stream state, and is"
+                    + " protected by checksums."
+        })
 final class JournalExportCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,7 +38,10 @@ final class JournalExportCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "Names the file to write. An existing file is replaced.")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "Names the file to write. An existing file is replaced.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
@@ -53,10 +60,13 @@ final class JournalExportCommand implements Callable<Integer> {
                 .take(new GraphId(graph.name()), file, leftOut::add, missingFiles::add);
         context.terminal()
                 .say("Wrote " + HumanFormat.count(archive.events().size(), "event") + " and "
-                        + HumanFormat.count(archive.results().size(), "stored result") + " of " + graph.name() + " to " + file + ", digest "
+                        + HumanFormat.count(archive.results().size(), "stored result") + " of " + graph.name() + " to "
+                        + file + ", digest "
                         + archive.digest());
         if (archive.files().size() > 0) {
-            context.terminal().say("It also has " + HumanFormat.count(archive.files().size(), "file") + " of sent code and stream state");
+            context.terminal()
+                    .say("It also has " + HumanFormat.count(archive.files().size(), "file")
+                            + " of sent code and stream state");
         }
         missingFiles.forEach(what -> context.terminal()
                 .error("the graph cannot continue from this file alone, because " + what + " in "

@@ -15,7 +15,11 @@ import picocli.CommandLine.Parameters;
 /** Puts an exported graph into a journal. */
 @Command(
         name = "import",
-        description = {"Imports an exported graph into a journal.", "An unfinished graph resumes when the journal's coordinator starts.", "The command rejects a damaged file, and a graph whose id already belongs to a different graph."})
+        description = {
+            "Imports an exported graph into a journal.",
+            "An unfinished graph resumes when the journal's coordinator starts.",
+            "The command rejects a damaged file, and a graph whose id already belongs to a different" + " graph."
+        })
 final class JournalImportCommand implements Callable<Integer> {
 
     private final CommandContext context;

@@ -27,7 +27,13 @@ import picocli.CommandLine.Spec;
 /** Deletes graphs that have ended. */
 @Command(
         name = "prune",
-        description = {"Deletes finished graphs from the journal.", "The results, snapshots and high-water marks of these graphs are deleted too, so preview the selection with --dry-run.", "Unfinished and damaged graphs are kept. The names of deleted graphs stay reserved for the period in akkord.journal.keep-named-for."})
+        description = {
+            "Deletes finished graphs from the journal.",
+            "The results, snapshots and high-water marks of these graphs are deleted too, so preview the"
+                    + " selection with --dry-run.",
+            "Unfinished and damaged graphs are kept. The names of deleted graphs stay reserved for the"
+                    + " period in akkord.journal.keep-named-for."
+        })
 final class JournalPruneCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -49,7 +55,10 @@ final class JournalPruneCommand implements Callable<Integer> {
     @Option(names = "--keep", paramLabel = "N", description = "Deletes all finished graphs except the N most recent.")
     private @Nullable Integer keep;
 
-    @Option(names = "--free-names", description = "Also releases the names of the deleted graphs, so that new graphs can run under these names.")
+    @Option(
+            names = "--free-names",
+            description =
+                    "Also releases the names of the deleted graphs, so that new graphs can run under these names.")
     private boolean freeNames;
 
     @Option(names = "--dry-run", description = "Lists the graphs that would be deleted, without deleting them.")
@@ -62,7 +71,8 @@ final class JournalPruneCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (olderThan == null && keep == null) {
-            throw new ParameterException(spec.commandLine(), "Specify which graphs to delete: --older-than TIME, --keep N, or both.");
+            throw new ParameterException(
+                    spec.commandLine(), "Specify which graphs to delete: --older-than TIME, --keep N, or both.");
         }
         if (keep != null && keep < 0) {
             throw new ParameterException(spec.commandLine(), "--keep is " + keep + "; give 0 graphs or more.");
@@ -94,7 +104,8 @@ final class JournalPruneCommand implements Callable<Integer> {
         } else {
             gone.forEach(terminal::data);
         }
-        terminal.say((dryRun ? "Would delete " : "Deleted ") + HumanFormat.count(gone.size(), "graph") + "; " + HumanFormat.count(kept, "graph remains", "graphs remain"));
+        terminal.say((dryRun ? "Would delete " : "Deleted ") + HumanFormat.count(gone.size(), "graph") + "; "
+                + HumanFormat.count(kept, "graph remains", "graphs remain"));
         return gone.size() == expired.size() ? ExitCode.OK : ExitCode.FAILED;
     }
 

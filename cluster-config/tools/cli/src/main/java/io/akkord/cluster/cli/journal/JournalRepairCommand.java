@@ -22,7 +22,12 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "repair",
-        description = {"Truncates the damaged history of a graph.", "The command keeps the events up to an intact event that you choose, and discards all later events.", "The discarded events remain available in a copy of the old journal directory, or in a separate database table."})
+        description = {
+            "Truncates the damaged history of a graph.",
+            "The command keeps the events up to an intact event that you choose, and discards all later" + " events.",
+            "The discarded events remain available in a copy of the old journal directory, or in a"
+                    + " separate database table."
+        })
 final class JournalRepairCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -33,11 +38,16 @@ final class JournalRepairCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "GRAPH",
             converter = StoredGraphConverter.class,
-            description = "Selects the history to repair: a graph id, or one of the internal histories \"catalogue\" and \"coordination\".")
+            description = "Selects the history to repair: a graph id, or one of the internal histories \"catalogue\""
+                    + " and \"coordination\".")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String graph;
 
-    @Option(names = "--keep", required = true, paramLabel = "SEQ", description = "Sets the number of the last event to keep. With 0, the entire history is discarded.")
+    @Option(
+            names = "--keep",
+            required = true,
+            paramLabel = "SEQ",
+            description = "Sets the number of the last event to keep. With 0, the entire history is discarded.")
     private long keep;
 
     @Option(names = "--dry-run", description = "Reports which events would be discarded, without changing the journal.")

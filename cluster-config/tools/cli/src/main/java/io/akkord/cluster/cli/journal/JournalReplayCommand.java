@@ -32,7 +32,11 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "replay",
-        description = {"Shows the state of a graph at any point in its history.", "The command computes the state from all events, and again from each snapshot and the events after it. It reports an error if the results differ."})
+        description = {
+            "Shows the state of a graph at any point in its history.",
+            "The command computes the state from all events, and again from each snapshot and the events"
+                    + " after it. It reports an error if the results differ."
+        })
 final class JournalReplayCommand implements Callable<Integer> {
 
     private static final ReplayProof<GraphState, GraphEvent> PROOF =
@@ -49,7 +53,9 @@ final class JournalReplayCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "SEQ|TIME",
-            description = "Selects the point in the history: an event number, an instant such as 2026-11-21T14:00:00Z, or the word last. An instant refers to the clock of the coordinator that wrote the events. Default: ${DEFAULT-VALUE}.")
+            description = "Selects the point in the history: an event number, an instant such as 2026-11-21T14:00:00Z,"
+                    + " or the word last. An instant refers to the clock of the coordinator that wrote the events."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String at = "last";
 
     JournalReplayCommand(CommandContext context) {

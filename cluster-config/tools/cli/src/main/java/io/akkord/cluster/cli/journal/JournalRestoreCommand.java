@@ -23,7 +23,11 @@ import picocli.CommandLine.Parameters;
 /** Verifies a backup and puts it where a coordinator's settings say. */
 @Command(
         name = "restore",
-        description = {"Restores a backup into an empty journal.", "Select the journal with --directory, or with --conf for a database. Stop all nodes first.", "Stored results, sent code and the state of streams are copied to akkord.storage.checkpoints."})
+        description = {
+            "Restores a backup into an empty journal.",
+            "Select the journal with --directory, or with --conf for a database. Stop all nodes first.",
+            "Stored results, sent code and the state of streams are copied to akkord.storage.checkpoints."
+        })
 final class JournalRestoreCommand implements Callable<Integer> {
 
     private static final int SHOWN = 20;
@@ -41,7 +45,8 @@ final class JournalRestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow-incomplete",
-            description = "Restores a backup even if it lacks results, code or state, such as a backup created with --journal-only.")
+            description = "Restores a backup even if it lacks results, code or state, such as a backup created with"
+                    + " --journal-only.")
     private boolean allowIncomplete;
 
     JournalRestoreCommand(CommandContext context) {
@@ -66,8 +71,8 @@ final class JournalRestoreCommand implements Callable<Integer> {
         }
         long graphs = options.restore().from(journal, store);
         context.terminal()
-                .say("Restored " + HumanFormat.count(graphs, "graph") + " to " + options.place() + ", and their files to "
-                        + options.checkpoints(""));
+                .say("Restored " + HumanFormat.count(graphs, "graph") + " to " + options.place()
+                        + ", and their files to " + options.checkpoints(""));
         if (options.json()) {
             context.terminal()
                     .data(Json.object()

@@ -27,7 +27,9 @@ final class JournalShowCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Option(names = "--full", description = "With --json, prints the contents of each event's arrays instead of only their lengths.")
+    @Option(
+            names = "--full",
+            description = "With --json, prints the contents of each event's arrays instead of only their lengths.")
     private boolean full;
 
     JournalShowCommand(CommandContext context) {

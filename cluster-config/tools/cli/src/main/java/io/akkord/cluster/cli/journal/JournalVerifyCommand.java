@@ -30,7 +30,12 @@ import picocli.CommandLine.Parameters;
 /** Says what of a journal is whole. Writes nothing. */
 @Command(
         name = "verify",
-        description = {"Checks a journal or a backup for damage.", "The command checks histories, journal files, snapshots, stored results, sent code and stream state, and reports where each problem is. It changes nothing.", "The exit code is 0 if all acknowledged data is intact, and 7 if any data is damaged."})
+        description = {
+            "Checks a journal or a backup for damage.",
+            "The command checks histories, journal files, snapshots, stored results, sent code and"
+                    + " stream state, and reports where each problem is. It changes nothing.",
+            "The exit code is 0 if all acknowledged data is intact, and 7 if any data is damaged."
+        })
 final class JournalVerifyCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -41,7 +46,8 @@ final class JournalVerifyCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR|GRAPH",
-            description = "Selects what to check: a coordinator directory, a journal directory or one graph. Default: everything in --directory.")
+            description = "Selects what to check: a coordinator directory, a journal directory or one graph. Default:"
+                    + " everything in --directory.")
     private @Nullable String target;
 
     JournalVerifyCommand(CommandContext context) {
@@ -92,8 +98,8 @@ final class JournalVerifyCommand implements Callable<Integer> {
             storeCheck(options.checkpoints("")).run(options::open, wanted, report);
         } else {
             context.terminal()
-                    .say(
-                            "Stored results, sent code and the state of streams were not checked; specify their location with akkord.storage.checkpoints or --directory");
+                    .say("Stored results, sent code and the state of streams were not checked; specify"
+                            + " their location with akkord.storage.checkpoints or --directory");
         }
         if (name != null && findings.isEmpty()) {
             throw new GraphNotFoundException(
@@ -136,9 +142,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
         }
         context.terminal()
                 .say(findings.size() + " items checked in " + journal + ": " + damaged + " damaged"
-                        + (harmless > 0
-                                ? ", " + harmless + " with corrupt bytes that caused no data loss"
-                                : ""));
+                        + (harmless > 0 ? ", " + harmless + " with corrupt bytes that caused no data loss" : ""));
         return damaged > 0 ? worst(findings) : ExitCode.OK;
     }
 

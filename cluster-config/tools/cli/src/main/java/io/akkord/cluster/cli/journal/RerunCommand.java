@@ -23,7 +23,14 @@ import picocli.CommandLine.Option;
 /** Runs one recorded task again, here. */
 @Command(
         name = "rerun",
-        description = {"Runs one recorded task again for debugging.", "The task runs with its original inputs, on the main thread of this JVM. The command does not change the journal, which no other process may have open.", "To use breakpoints, set JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005 and attach a debugger.", "The exit code is 0 if the task succeeds and agrees with any recorded result, and 1 otherwise."})
+        description = {
+            "Runs one recorded task again for debugging.",
+            "The task runs with its original inputs, on the main thread of this JVM. The command does"
+                    + " not change the journal, which no other process may have open.",
+            "To use breakpoints, set"
+                    + " JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005 and attach a debugger.",
+            "The exit code is 0 if the task succeeds and agrees with any recorded result, and 1" + " otherwise."
+        })
 public final class RerunCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -46,7 +53,11 @@ public final class RerunCommand implements Callable<Integer> {
     @SuppressWarnings("UnusedVariable") // only that it is given counts
     private boolean local;
 
-    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Loads your operations from these jars.")
+    @Option(
+            names = "--classpath",
+            split = "[:;]",
+            paramLabel = "JAR",
+            description = "Loads your operations from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     public RerunCommand(CommandContext context) {
@@ -58,8 +69,9 @@ public final class RerunCommand implements Callable<Integer> {
         RunRecord run = JournalOptions.runRecord(options.open(graph.name()), graph.name(), context.terminal());
         int task = run.graph().find(key);
         if (task < 0) {
-            throw new GraphNotFoundException("graph " + graph.name() + " has no task \"" + key + "\"; the failed tasks are "
-                    + failed(run) + ", and \"akkord journal show " + graph.name() + "\" shows what happened");
+            throw new GraphNotFoundException(
+                    "graph " + graph.name() + " has no task \"" + key + "\"; the failed tasks are " + failed(run)
+                            + ", and \"akkord journal show " + graph.name() + "\" shows what happened");
         }
         CheckpointStore checkpoints = new CheckpointStore(options.checkpoints(graph.name()));
         TaskRerun rerun = new TaskRerun(new GraphId(graph.name()), run, checkpoints, UserClasses.loader(classpath));

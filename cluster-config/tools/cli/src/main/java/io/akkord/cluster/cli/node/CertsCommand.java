@@ -16,12 +16,20 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "certs",
-        description = {"Creates or renews TLS certificates.", "By default, the command creates a private certificate authority (CA) and a node certificate as PEM files. Pass their directory to other commands with --certs."})
+        description = {
+            "Creates or renews TLS certificates.",
+            "By default, the command creates a private certificate authority (CA) and a node certificate"
+                    + " as PEM files. Pass their directory to other commands with --certs."
+        })
 public final class CertsCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Writes the certificate files to this directory.")
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "Writes the certificate files to this directory.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path out;
 
@@ -29,24 +37,28 @@ public final class CertsCommand implements Callable<Integer> {
             names = "--host",
             split = ",",
             paramLabel = "NAME",
-            description = "Lists the host names and IP addresses for which the certificate is valid. Loopback is always included. *.DOMAIN matches every name directly below DOMAIN.")
+            description = "Lists the host names and IP addresses for which the certificate is valid. Loopback is"
+                    + " always included. *.DOMAIN matches every name directly below DOMAIN.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--ca",
             paramLabel = "DIR",
-            description = "Signs the certificate with the existing CA in this directory. Default: a new CA, or the CA in --out when renewing.")
+            description = "Signs the certificate with the existing CA in this directory. Default: a new CA, or the CA"
+                    + " in --out when renewing.")
     private @Nullable Path authority;
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Creates a client certificate that identifies this user and cannot start a node. This option requires --ca.")
+            description = "Creates a client certificate that identifies this user and cannot start a node. This option"
+                    + " requires --ca.")
     private @Nullable String user;
 
     @Option(
             names = "--renew",
-            description = "Replaces the certificate in --out with a new certificate for the same names. Running nodes load it without a restart.")
+            description = "Replaces the certificate in --out with a new certificate for the same names. Running nodes"
+                    + " load it without a restart.")
     private boolean renew;
 
     public CertsCommand(CommandContext context) {

@@ -26,7 +26,13 @@ import picocli.CommandLine.Spec;
 /** Says whether a node would start and get into its cluster, and if not, why. */
 @Command(
         name = "doctor",
-        description = {"Diagnoses why a node cannot start or join a cluster.", "The command accepts the options of \"akkord node\" and checks the settings, network, certificates, clock, disks and database.", "It prints one line per check. The first failure is repeated with a remedy and determines the exit code."})
+        description = {
+            "Diagnoses why a node cannot start or join a cluster.",
+            "The command accepts the options of \"akkord node\" and checks the settings, network,"
+                    + " certificates, clock, disks and database.",
+            "It prints one line per check. The first failure is repeated with a remedy and determines"
+                    + " the exit code."
+        })
 public final class DoctorCommand implements Callable<Integer> {
 
     private static final Duration SHORTEST = Duration.ofMillis(100);

@@ -29,7 +29,12 @@ import picocli.CommandLine.Parameters;
 /** Has a node leave as SIGTERM does, from elsewhere. */
 @Command(
         name = "drain",
-        description = {"Removes a node from the cluster gracefully.", "A worker receives no new tasks, finishes its running tasks and hands its results to other workers. A coordinator hands its graphs to another coordinator.", "The command waits until the node has left, and the node's process then exits."})
+        description = {
+            "Removes a node from the cluster gracefully.",
+            "A worker receives no new tasks, finishes its running tasks and hands its results to other"
+                    + " workers. A coordinator hands its graphs to another coordinator.",
+            "The command waits until the node has left, and the node's process then exits."
+        })
 public final class DrainCommand implements Callable<Integer> {
 
     private static final long PAUSE_MILLIS = 250;
@@ -39,7 +44,9 @@ public final class DrainCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "NODE", description = "Selects the node by its HOST:PORT address, as \"akkord nodes\" shows it.")
+    @Parameters(
+            paramLabel = "NODE",
+            description = "Selects the node by its HOST:PORT address, as \"akkord nodes\" shows it.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String node;
 
@@ -52,7 +59,10 @@ public final class DrainCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 
-    @Option(names = "--dry-run", description = "Reports which work would move and which capacity the cluster would lose, without draining the node.")
+    @Option(
+            names = "--dry-run",
+            description = "Reports which work would move and which capacity the cluster would lose, without draining"
+                    + " the node.")
     private boolean dryRun;
 
     public DrainCommand(CommandContext context) {
@@ -72,8 +82,9 @@ public final class DrainCommand implements Callable<Integer> {
             }
             while (others.isEmpty()) {
                 if (watch.seconds() > timeout.toMillis() / 1000.0) {
-                    throw new TimeoutException(node + " has not left after " + timeout.toSeconds()
-                            + " s. It will leave when its tasks have finished, or after its akkord.worker.leave-timeout");
+                    throw new TimeoutException(
+                            node + " has not left after " + timeout.toSeconds()
+                                    + " s. It will leave when its tasks have finished, or after its akkord.worker.leave-timeout");
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 others = Answers.of(access.askToLeave(node));

@@ -56,8 +56,9 @@ final class DrainPlanView {
         if (plan.slotsLeft() == 0) {
             lines.add("it is the last worker: graphs would wait for a new worker, which would recompute these results");
         } else {
-            lines.add(
-                    plan.slotsLeft() + " slots would remain; the worker's tasks would finish or move, and these results would move");
+            lines.add(plan.slotsLeft()
+                    + " slots would remain; the worker's tasks would finish or move, and these results would"
+                    + " move");
             if (!plan.lacking().isEmpty()) {
                 lines.add("no remaining worker has " + String.join(", ", plan.lacking())
                         + ": tasks with these requirements would wait, and then fail");

@@ -34,7 +34,11 @@ import picocli.CommandLine.Spec;
 /** A node in the foreground, until it is told to end. */
 @Command(
         name = "node",
-        description = {"Starts a coordinator, a worker, or a node with both roles.", "When the node is ready, it prints one line of JSON with \"ready\":true to standard output. SIGTERM or Ctrl-C stops the node gracefully."})
+        description = {
+            "Starts a coordinator, a worker, or a node with both roles.",
+            "When the node is ready, it prints one line of JSON with \"ready\":true to standard output."
+                    + " SIGTERM or Ctrl-C stops the node gracefully."
+        })
 public final class NodeCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -42,7 +46,11 @@ public final class NodeCommand implements Callable<Integer> {
     @Mixin
     private final NodeOptions options = new NodeOptions();
 
-    @Option(names = "--exit-with", hidden = true, paramLabel = "PID", description = "Stops the node when the process with this id exits.")
+    @Option(
+            names = "--exit-with",
+            hidden = true,
+            paramLabel = "PID",
+            description = "Stops the node when the process with this id exits.")
     private @Nullable Long companion;
 
     @Spec
@@ -100,13 +108,14 @@ public final class NodeCommand implements Callable<Integer> {
         node.http().ifPresent(url -> say.accept("metrics at " + url + "/metrics, health at /health/ready"));
         node.console().ifPresent(url -> say.accept("console at " + url));
         if (node.roles().contains(Role.WORKER) && node.allowsNothing()) {
-            say.accept("This worker is not allowed to run any code yet: specify your code with --classpath or --allow.");
+            say.accept("This worker is not allowed to run any code yet: specify your code with --classpath or"
+                    + " --allow.");
         }
         if (node.roles().contains(Role.COORDINATOR)) {
             String secure =
                     options.certificates().map(certs -> " --certs " + certs).orElse("");
-            say.accept("next: akkord node --role worker --join " + node.address() + secure
-                    + " --directory " + HumanFormat.shellWord(node.directory().toString()) + " --classpath JAR");
+            say.accept("next: akkord node --role worker --join " + node.address() + secure + " --directory "
+                    + HumanFormat.shellWord(node.directory().toString()) + " --classpath JAR");
             say.accept("next: akkord list --cluster " + node.address() + secure);
         }
         Json ready = Json.object()

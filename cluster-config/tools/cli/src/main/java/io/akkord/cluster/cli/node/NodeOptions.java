@@ -24,25 +24,37 @@ public final class NodeOptions {
             names = "--role",
             split = ",",
             paramLabel = "ROLE",
-            description = "Sets the node's roles, separated by commas: coordinator, worker or client. This option overrides the roles in --conf.")
+            description = "Sets the node's roles, separated by commas: coordinator, worker or client. This option"
+                    + " overrides the roles in --conf.")
     private List<String> roles = new ArrayList<>();
 
     @Option(names = "--host", description = "Sets the address on which the node listens. Default: 127.0.0.1.")
     private @Nullable String host;
 
-    @Option(names = "--port", description = "Sets the port on which the node listens, where 0 selects a free port. Default: 2551 for a coordinator, and 0 for other nodes.")
+    @Option(
+            names = "--port",
+            description = "Sets the port on which the node listens, where 0 selects a free port. Default: 2551 for a"
+                    + " coordinator, and 0 for other nodes.")
     private @Nullable Integer port;
 
     @Option(
             names = "--http",
             paramLabel = "PORT",
-            description = "Serves health checks, metrics and a coordinator's console on this port, where 0 selects a free port. Default: no HTTP port.")
+            description = "Serves health checks, metrics and a coordinator's console on this port, where 0 selects a"
+                    + " free port. Default: no HTTP port.")
     private @Nullable Integer http;
 
-    @Option(names = "--json-logs", description = "Writes the log as one JSON object per line, with fields for the graph, task, attempt and node.")
+    @Option(
+            names = "--json-logs",
+            description = "Writes the log as one JSON object per line, with fields for the graph, task, attempt and"
+                    + " node.")
     private boolean jsonLogs;
 
-    @Option(names = "--join", split = ",", paramLabel = "HOST:PORT", description = "Joins the cluster of these coordinators, separated by commas.")
+    @Option(
+            names = "--join",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "Joins the cluster of these coordinators, separated by commas.")
     private List<String> join = new ArrayList<>();
 
     @Option(
@@ -51,30 +63,39 @@ public final class NodeOptions {
             description = "Stores the journal and the results in this directory. Default: .akkord.")
     private @Nullable Path directory;
 
-    @Option(names = "--slots", description = "Sets how many tasks a worker runs concurrently. Default: the number of processors.")
+    @Option(
+            names = "--slots",
+            description = "Sets how many tasks a worker runs concurrently. Default: the number of processors.")
     private @Nullable Integer slots;
 
-    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Loads your operations from these jars.")
+    @Option(
+            names = "--classpath",
+            split = "[:;]",
+            paramLabel = "JAR",
+            description = "Loads your operations from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     @Option(
             names = "--allow",
             split = ",",
             paramLabel = "ENTRY",
-            description = "Allows the worker to run this code: package.*, package.**, Class or Class#method(signature). Default: the classes in --classpath, unless akkord.allow is set.")
+            description = "Allows the worker to run this code: package.*, package.**, Class or"
+                    + " Class#method(signature). Default: the classes in --classpath, unless akkord.allow is set.")
     private List<String> allow = new ArrayList<>();
 
     @Option(
             names = "--allow-files",
             split = ",",
             paramLabel = "FOLDER|URL",
-            description = "Allows tables and bags to read and write below these directories or URLs, where * allows every location. Default: no location.")
+            description = "Allows tables and bags to read and write below these directories or URLs, where * allows"
+                    + " every location. Default: no location.")
     private List<String> allowFiles = new ArrayList<>();
 
     @Option(
             names = "--profile",
             split = ",",
-            description = "Applies configuration profiles in addition to the profiles in --conf. Each entry is a name such as secure, or a file whose name ends in .conf.")
+            description = "Applies configuration profiles in addition to the profiles in --conf. Each entry is a name"
+                    + " such as secure, or a file whose name ends in .conf.")
     private List<String> profiles = new ArrayList<>();
 
     @Option(
@@ -86,13 +107,17 @@ public final class NodeOptions {
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "Reads the cluster's secret from this file, so that several accounts can share a cluster without TLS. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
+            description = "Reads the cluster's secret from this file, so that several accounts can share a cluster"
+                    + " without TLS. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
     private @Nullable Path secret;
 
     @Option(names = "--conf", paramLabel = "FILE", description = "Reads settings from this HOCON file.")
     private @Nullable Path conf;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides one setting, such as akkord.worker.slots=4. You can repeat this option.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Overrides one setting, such as akkord.worker.slots=4. You can repeat this option.")
     private List<String> settings = new ArrayList<>();
 
     boolean sayWhatItDoes() {
@@ -148,8 +173,8 @@ public final class NodeOptions {
         Config layered = ConfigLayers.forNode(config);
         String written = WrittenSettings.origins(layered).get(ALLOW);
         if (written != null && !WrittenSettings.entries(layered, ALLOW).isEmpty()) {
-            report.accept(
-                    Check.SETTINGS.ok(ALLOW + " (" + written + ") determines which code may run; --classpath adds nothing to it"));
+            report.accept(Check.SETTINGS.ok(
+                    ALLOW + " (" + written + ") determines which code may run; --classpath adds nothing to it"));
             return config;
         }
         given(options, "--classpath", ALLOW, classes);

@@ -17,7 +17,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "nodes",
-        description = {"Lists the nodes of a cluster.", "For each node, the list shows the roles, version, busy slots, memory use and time since the last heartbeat."})
+        description = {
+            "Lists the nodes of a cluster.",
+            "For each node, the list shows the roles, version, busy slots, memory use and time since the"
+                    + " last heartbeat."
+        })
 public final class NodesCommand implements Callable<Integer> {
 
     private final CommandContext context;

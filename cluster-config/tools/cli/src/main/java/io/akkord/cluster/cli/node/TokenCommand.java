@@ -10,7 +10,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "token", description = {"Creates an access token for a user.", "The command writes the token to a file and prints a setting with the token's hash. Add that setting to the configuration of every coordinator."})
+@Command(
+        name = "token",
+        description = {
+            "Creates an access token for a user.",
+            "The command writes the token to a file and prints a setting with the token's hash. Add that"
+                    + " setting to the configuration of every coordinator."
+        })
 public final class TokenCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -18,11 +24,18 @@ public final class TokenCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "Sets the name of the user.")
     private String user = "";
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Writes the token to this file, which must not exist yet.")
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "FILE",
+            description = "Writes the token to this file, which must not exist yet.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path out;
 
-    @Option(names = "--right", paramLabel = "RIGHT", description = "Sets the user's role: viewer, submitter or operator. Default: submitter.")
+    @Option(
+            names = "--right",
+            paramLabel = "RIGHT",
+            description = "Sets the user's role: viewer, submitter or operator. Default: submitter.")
     private Right right = Right.SUBMITTER;
 
     public TokenCommand(CommandContext context) {

@@ -13,7 +13,12 @@ import picocli.CommandLine.Mixin;
 /** The last step of a rolling upgrade. */
 @Command(
         name = "upgrade",
-        description = {"Raises the cluster version to finish a rolling upgrade.", "Run this command after all nodes have been upgraded to this release. It enables the new storage formats and messages, so the cluster can no longer be rolled back to an older release."})
+        description = {
+            "Raises the cluster version to finish a rolling upgrade.",
+            "Run this command after all nodes have been upgraded to this release. It enables the new"
+                    + " storage formats and messages, so the cluster can no longer be rolled back to an older"
+                    + " release."
+        })
 public final class UpgradeCommand implements Callable<Integer> {
 
     private final CommandContext context;

@@ -87,8 +87,8 @@ public final class Terminal {
     /** Says that data were lost, unless it was their reader who wanted no more, as {@code head} does. */
     public void sayLost() {
         if (!(data instanceof StandardStream stream && stream.isPipe())) {
-            error(
-                    "not all data could be written to standard output. Free up space at its destination, and run the command again");
+            error("not all data could be written to standard output. Free up space at its destination,"
+                    + " and run the command again");
         }
     }
 

@@ -10,7 +10,10 @@ import picocli.CommandLine.Spec;
 /** The commands that run graphs on a cluster that is only simulated, in virtual time. */
 @Command(
         name = "simulate",
-        description = {"Runs graphs on a simulated cluster.", "The simulation uses virtual time and the same scheduling code as a real cluster."})
+        description = {
+            "Runs graphs on a simulated cluster.",
+            "The simulation uses virtual time and the same scheduling code as a real cluster."
+        })
 public final class SimulateCommand implements Runnable {
 
     @Spec

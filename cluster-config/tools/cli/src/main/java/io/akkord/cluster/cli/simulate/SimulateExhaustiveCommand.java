@@ -15,12 +15,18 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "exhaustive",
-        description = {"Tests a fault in every message of a small graph.", "The command drops, duplicates and delays each message of a graph with 50 tasks, with one fault per run."})
+        description = {
+            "Tests a fault in every message of a small graph.",
+            "The command drops, duplicates and delays each message of a graph with 50 tasks, with one"
+                    + " fault per run."
+        })
 final class SimulateExhaustiveCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--json", description = "Prints one JSON object per line for each violation, followed by the totals.")
+    @Option(
+            names = "--json",
+            description = "Prints one JSON object per line for each violation, followed by the totals.")
     private boolean json;
 
     SimulateExhaustiveCommand(CommandContext context) {

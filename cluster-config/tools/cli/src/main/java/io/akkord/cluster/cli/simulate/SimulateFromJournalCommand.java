@@ -26,7 +26,14 @@ import picocli.CommandLine.Option;
 /** What a run that really happened would have taken on another cluster. */
 @Command(
         name = "from-journal",
-        description = {"Predicts how long a recorded run would take on another cluster.", "The command first simulates the completed run unchanged, which shows the error of the simulation. It then simulates the run with the cluster size or scheduling policy that you choose.", "Tasks keep their recorded run times, so the prediction ignores contention between workers that share processors."})
+        description = {
+            "Predicts how long a recorded run would take on another cluster.",
+            "The command first simulates the completed run unchanged, which shows the error of the"
+                    + " simulation. It then simulates the run with the cluster size or scheduling policy that you"
+                    + " choose.",
+            "Tasks keep their recorded run times, so the prediction ignores contention between workers"
+                    + " that share processors."
+        })
 final class SimulateFromJournalCommand implements Callable<Integer> {
 
     private static final double BITS_A_BYTE = 8;
@@ -39,22 +46,33 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Option(names = "--workers", description = "Sets the number of simulated workers. Default: the number in the recorded run.")
+    @Option(
+            names = "--workers",
+            description = "Sets the number of simulated workers. Default: the number in the recorded run.")
     private @Nullable Integer workers;
 
-    @Option(names = "--slots", description = "Sets how many tasks each worker runs concurrently. Default: the number in the recorded run.")
+    @Option(
+            names = "--slots",
+            description = "Sets how many tasks each worker runs concurrently. Default: the number in the recorded run.")
     private @Nullable Integer slots;
 
     @Option(
             names = "--bandwidth",
             paramLabel = "GBIT",
-            description = "Sets each worker's network bandwidth in Gbit/s. Default: the measured bandwidth, or else 10.")
+            description =
+                    "Sets each worker's network bandwidth in Gbit/s. Default: the measured bandwidth, or else 10.")
     private @Nullable Double bandwidth;
 
-    @Option(names = "--strategy", description = "Sets the sharding strategy, which assigns tasks to workers. Default: the strategy of the recorded run.")
+    @Option(
+            names = "--strategy",
+            description = "Sets the sharding strategy, which assigns tasks to workers. Default: the strategy of the"
+                    + " recorded run.")
     private @Nullable String strategy;
 
-    @Option(names = "--ordering", description = "Sets the ordering, which decides which ready task runs first. Default: the ordering of the recorded run.")
+    @Option(
+            names = "--ordering",
+            description = "Sets the ordering, which decides which ready task runs first. Default: the ordering of the"
+                    + " recorded run.")
     private @Nullable String ordering;
 
     SimulateFromJournalCommand(CommandContext context) {
@@ -72,7 +90,8 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
         if (run.lives() > 1) {
             context.terminal()
                     .say("the run was interrupted " + (run.lives() - 1)
-                            + " times, which the simulation does not model; the repeated work appears as simulation error");
+                            + " times, which the simulation does not model; the repeated work appears as"
+                            + " simulation error");
         }
         if (options.json()) {
             context.terminal().data(whatIf.json(graph.name()));

@@ -17,7 +17,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "mutants",
-        description = {"Checks that the simulation detects deliberate bugs.", "The command injects one bug (a mutant) at a time and reports which seed detects it. The command works only in a source checkout."})
+        description = {
+            "Checks that the simulation detects deliberate bugs.",
+            "The command injects one bug (a mutant) at a time and reports which seed detects it. The"
+                    + " command works only in a source checkout."
+        })
 final class SimulateMutantsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -33,7 +37,8 @@ final class SimulateMutantsCommand implements Callable<Integer> {
             names = "--least",
             paramLabel = "SHARE",
             defaultValue = "0.95",
-            description = "Sets the fraction of mutants that must be detected for the command to succeed. Default: 0.95.")
+            description = "Sets the fraction of mutants that must be detected for the command to succeed. Default:"
+                    + " 0.95.")
     private double least;
 
     @Option(names = "--json", description = "Prints one JSON object per line for each mutant, followed by the totals.")

@@ -25,7 +25,15 @@ import picocli.CommandLine.Option;
 /** How good schedules are: every strategy with every ordering on every graph, against bounds and baselines. */
 @Command(
         name = "quality",
-        description = {"Compares scheduling policies on simulated clusters.", "The command runs graphs with every sharding strategy and ordering. It compares each makespan (total run time) with the lower bound and with list schedules that have complete knowledge in advance.", "In the mode \"known\", run times are known and results have no size. In \"unknown\", run times are learned during the run. In \"files\", results have their recorded sizes and are transferred at 1 Gbit/s."})
+        description = {
+            "Compares scheduling policies on simulated clusters.",
+            "The command runs graphs with every sharding strategy and ordering. It compares each"
+                    + " makespan (total run time) with the lower bound and with list schedules that have complete"
+                    + " knowledge in advance.",
+            "In the mode \"known\", run times are known and results have no size. In \"unknown\", run"
+                    + " times are learned during the run. In \"files\", results have their recorded sizes and are"
+                    + " transferred at 1 Gbit/s."
+        })
 final class SimulateQualityCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -33,7 +41,8 @@ final class SimulateQualityCommand implements Callable<Integer> {
     @Option(
             names = "--graphs",
             paramLabel = "FILE",
-            description = "Reads graphs from a WfFormat, Standard Task Graph or Dask-style file, or from a directory of such files. You can repeat this option.")
+            description = "Reads graphs from a WfFormat, Standard Task Graph or Dask-style file, or from a directory"
+                    + " of such files. You can repeat this option.")
     private List<Path> graphs = new ArrayList<>();
 
     @Option(
@@ -43,22 +52,38 @@ final class SimulateQualityCommand implements Callable<Integer> {
             description = "Adds sets of generated graphs: taskbench, rsds, estee, layered or all.")
     private List<String> generated = new ArrayList<>();
 
-    @Option(names = "--workers", split = ",", description = "Lists the numbers of workers to simulate. Default: 1,2,4,8.")
+    @Option(
+            names = "--workers",
+            split = ",",
+            description = "Lists the numbers of workers to simulate. Default: 1,2,4,8.")
     private List<Integer> workers = List.of(1, 2, 4, 8);
 
-    @Option(names = "--slots", description = "Sets how many tasks each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--slots",
+            description = "Sets how many tasks each worker runs concurrently. Default: ${DEFAULT-VALUE}.")
     private int slots = 2;
 
-    @Option(names = "--strategy", split = ",", description = "Lists the sharding strategies to compare, such as locality. Default: all.")
+    @Option(
+            names = "--strategy",
+            split = ",",
+            description = "Lists the sharding strategies to compare, such as locality. Default: all.")
     private List<String> strategies = new ArrayList<>();
 
-    @Option(names = "--ordering", split = ",", description = "Lists the orderings to compare, such as critical-path. Default: all.")
+    @Option(
+            names = "--ordering",
+            split = ",",
+            description = "Lists the orderings to compare, such as critical-path. Default: all.")
     private List<String> orderings = new ArrayList<>();
 
-    @Option(names = "--mode", split = ",", description = "Lists the modes to simulate: known, unknown or files. Default: all three.")
+    @Option(
+            names = "--mode",
+            split = ",",
+            description = "Lists the modes to simulate: known, unknown or files. Default: all three.")
     private List<String> modes = new ArrayList<>();
 
-    @Option(names = "--threads", description = "Sets how many simulations run concurrently, where 0 means one per processor. Default: 0.")
+    @Option(
+            names = "--threads",
+            description = "Sets how many simulations run concurrently, where 0 means one per processor. Default: 0.")
     private int threads;
 
     @Option(names = "--summary-only", description = "Prints only the summary and omits the individual runs.")

@@ -40,10 +40,18 @@ final class SimulateRunCommand implements Callable<Integer> {
             description = "Selects the Task Bench dependency pattern, such as stencil_1d, fft, tree or random_nearest.")
     private String pattern;
 
-    @Option(names = "--width", paramLabel = "N", defaultValue = "100", description = "Sets the number of columns in the generated graph. Default: 100.")
+    @Option(
+            names = "--width",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Sets the number of columns in the generated graph. Default: 100.")
     private int width;
 
-    @Option(names = "--steps", paramLabel = "N", defaultValue = "100", description = "Sets the number of time steps in the generated graph. Default: 100.")
+    @Option(
+            names = "--steps",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Sets the number of time steps in the generated graph. Default: 100.")
     private int steps;
 
     @Option(
@@ -53,7 +61,11 @@ final class SimulateRunCommand implements Callable<Integer> {
             description = "Sets the run time of each task in microseconds. Default: 1000.")
     private long taskMicros;
 
-    @Option(names = "--bytes", paramLabel = "N", defaultValue = "64", description = "Sets the size of each result in bytes. Default: 64.")
+    @Option(
+            names = "--bytes",
+            paramLabel = "N",
+            defaultValue = "64",
+            description = "Sets the size of each result in bytes. Default: 64.")
     private long bytes;
 
     @Option(
@@ -68,7 +80,10 @@ final class SimulateRunCommand implements Callable<Integer> {
             description = "Selects which ready task runs first: ${COMPLETION-CANDIDATES}. Default: CRITICAL_PATH.")
     private Ordering ordering;
 
-    @Option(names = "--check-all", description = "Checks all invariants after every commit, and retains the simulated journal for these checks.")
+    @Option(
+            names = "--check-all",
+            description = "Checks all invariants after every commit, and retains the simulated journal for these"
+                    + " checks.")
     private boolean checkAll;
 
     @Option(names = "--json", description = "Prints the result as one JSON object.")
@@ -92,7 +107,8 @@ final class SimulateRunCommand implements Callable<Integer> {
             print(work, spec, (checkAll ? run.checked() : run).run(), stopwatch);
             return ExitCode.OK;
         } catch (Violation violation) {
-            terminal.error(violation.invariant() + ": " + violation.what() + ". This is a bug in Akkord; please report it.");
+            terminal.error(
+                    violation.invariant() + ": " + violation.what() + ". This is a bug in Akkord; please report it.");
             return ExitCode.FAILED;
         }
     }

@@ -16,20 +16,31 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "soak",
-        description = {"Tests random graphs under random faults.", "Each seed produces one reproducible run, during which the command checks the invariants of the runtime."})
+        description = {
+            "Tests random graphs under random faults.",
+            "Each seed produces one reproducible run, during which the command checks the invariants of"
+                    + " the runtime."
+        })
 final class SimulateSoakCommand implements Callable<Integer> {
 
     private static final int SHOWN = 10;
 
     private final Terminal terminal;
 
-    @Option(names = "--seeds", paramLabel = "N", defaultValue = "1000", description = "Sets the number of seeds to run. Default: 1000.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Sets the number of seeds to run. Default: 1000.")
     private long seeds;
 
     @Option(names = "--from", paramLabel = "N", defaultValue = "1", description = "Sets the first seed. Default: 1.")
     private long from;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Runs only this seed, for example to reproduce a violation.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Runs only this seed, for example to reproduce a violation.")
     private Long only;
 
     @Option(
@@ -41,7 +52,9 @@ final class SimulateSoakCommand implements Callable<Integer> {
     @Option(names = "--trace", description = "Prints every message and event. Use this option with a single seed.")
     private boolean trace;
 
-    @Option(names = "--json", description = "Prints one JSON object per line for each violation, followed by the totals.")
+    @Option(
+            names = "--json",
+            description = "Prints one JSON object per line for each violation, followed by the totals.")
     private boolean json;
 
     @SuppressWarnings("NullAway.Init") // set by picocli

@@ -11,10 +11,18 @@ final class SimulatedClusterOptions {
     private static final long BYTES_A_MEGABIT = 125_000;
     private static final long MEBIBYTE = 1L << 20;
 
-    @Option(names = "--workers", paramLabel = "N", defaultValue = "8", description = "Sets the number of simulated workers. Default: 8.")
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            defaultValue = "8",
+            description = "Sets the number of simulated workers. Default: 8.")
     private int workers;
 
-    @Option(names = "--slots", paramLabel = "N", defaultValue = "4", description = "Sets how many tasks each worker runs concurrently. Default: 4.")
+    @Option(
+            names = "--slots",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "Sets how many tasks each worker runs concurrently. Default: 4.")
     private int slots;
 
     @Option(

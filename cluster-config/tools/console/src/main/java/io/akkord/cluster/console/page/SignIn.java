@@ -74,7 +74,8 @@ final class SignIn {
                     "the key needs a client certificate on this port; sign in with a token instead");
         } else if (!MessageDigest.isEqual(given, key.getBytes(StandardCharsets.UTF_8))) {
             throw new GraphRejectedException(
-                    "the key in this address is not valid for this console; open the address that the console printed, or sign in with a token");
+                    "the key in this address is not valid for this console; open the address that the"
+                            + " console printed, or sign in with a token");
         }
         return new Visitor(Optional.empty(), Right.VIEWER, keyHasFullAccess);
     }

@@ -142,7 +142,8 @@ public final class Site implements ConsoleRoutes {
         return (exchange, query, visitor) -> {
             if (!visitor.hasFullAccess()) {
                 throw new GraphRejectedException(
-                        "the key does not grant access to values, logs or actions; sign in with a token, or run: akkord console --full-access");
+                        "the key does not grant access to values, logs or actions; sign in with a token,"
+                                + " or run: akkord console --full-access");
             }
             answering.answer(exchange, query, visitor);
         };

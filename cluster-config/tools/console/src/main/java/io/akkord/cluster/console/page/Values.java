@@ -58,7 +58,8 @@ final class Values {
                         signal.name(),
                         signal.value().stored() == 0
                                 ? StoredValue.of(signal.value().inline())
-                                : StoredValue.absent("It is too large for the journal. See the task that received it.")));
+                                : StoredValue.absent(
+                                        "It is too large for the journal. See the task that received it.")));
             } else if (plain instanceof GraphEvent.ValueExposed value) {
                 exposed.put(value.name(), new Named(value.name(), StoredValue.of(value.value())));
             }

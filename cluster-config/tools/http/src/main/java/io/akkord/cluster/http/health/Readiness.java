@@ -85,8 +85,8 @@ public final class Readiness {
     private Optional<String> clusterTrouble() {
         Optional<NodeStatus.Incarnation> life = vitals.life();
         if (life.isEmpty() || vitals.end().isPresent()) {
-            return Optional.of(
-                    "the node has not joined a cluster" + (plan.join().isEmpty() ? "" : "; it is trying to join " + plan.join()));
+            return Optional.of("the node has not joined a cluster"
+                    + (plan.join().isEmpty() ? "" : "; it is trying to join " + plan.join()));
         }
         if (vitals.host().filter(host -> !host.leases().isAnyHeld()).isPresent()) {
             return Optional.of("no coordinator has confirmed the lease of this worker");

@@ -30,9 +30,7 @@ final class Histograms implements MultiCollector {
                         .dataPoint(point(now.journal().times(), Labels.EMPTY))
                         .build(),
                 byOperation(
-                        named(
-                                "akkord_task_queue_seconds",
-                                "Time that a ready task waited for a slot on its worker."),
+                        named("akkord_task_queue_seconds", "Time that a ready task waited for a slot on its worker."),
                         operations,
                         OperationTimes.Times::queue),
                 byOperation(

@@ -23,14 +23,13 @@ final class WorkerMeters {
         meters.gauge("akkord.worker.memory.bytes", "Results in memory.", () -> now.get()
                 .memoryBytes());
         meters.gauge(
-                "akkord.worker.memory.limit.bytes", "Memory limit above which results spill to disk.", settings::memoryLimit);
+                "akkord.worker.memory.limit.bytes",
+                "Memory limit above which results spill to disk.",
+                settings::memoryLimit);
         meters.gauge("akkord.worker.spill.bytes", "Size of the results that are spilled to disk.", () -> now.get()
                 .diskBytes());
-        meters.counter(
-                "akkord.worker.failed.tries",
-                "Failed task attempts, whether or not they were retried.",
-                () -> (double)
-                        vitals.host().map(host -> host.monitor().failedTries()).orElse(0L));
+        meters.counter("akkord.worker.failed.tries", "Failed task attempts, whether or not they were retried.", () ->
+                (double) vitals.host().map(host -> host.monitor().failedTries()).orElse(0L));
         meters.counter("akkord.worker.scratch.bytes", "Bytes that running operations have spilled to disk.", () ->
                 (double) now.get().scratchBytes());
     }

@@ -25,7 +25,8 @@ final class Router implements HttpHandler {
         Exchange exchange = new Exchange(request);
         Route route = routes.get(request.getRequestURI().getPath());
         if (route == null) {
-            exchange.refuse(404, "there is no such path; the available paths are " + String.join(", ", routes.keySet()));
+            exchange.refuse(
+                    404, "there is no such path; the available paths are " + String.join(", ", routes.keySet()));
         } else if (!methods(route).contains(request.getRequestMethod())) {
             request.getResponseHeaders().set("Allow", String.join(", ", methods(route)));
             exchange.refuse(405, route.path() + " requires the method " + route.method());

@@ -51,7 +51,8 @@ public record LinearTraining(String learner, String advice, double penalty, doub
                 (long) width * Logits.outputs(data.target().classes().size());
         if (coefficients > MOST_COEFFICIENTS) {
             throw new LearnException(learner + " would have " + coefficients + " coefficients for " + width
-                    + " features, but supports at most " + MOST_COEFFICIENTS + "; give fewer features or fewer classes");
+                    + " features, but supports at most " + MOST_COEFFICIENTS
+                    + "; give fewer features or fewer classes");
         }
         Task<LinearTraining> self = Task.literal(this);
         if (data.bytes() <= shardBytes) {

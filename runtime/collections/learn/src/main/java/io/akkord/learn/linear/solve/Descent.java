@@ -62,9 +62,10 @@ public record Descent(Goal goal, double[] point, Slope slope, double[] move, Cur
         double[] tried = trial().point;
         Descent next = judge(tried, ofRows.plus(goal.loss.penaltyAt(tried)));
         if (!next.hasArrived() && next.done >= goal.passes) {
-            throw new LearnException("logistic regression has not converged in " + next.done + " passes: its gradient is "
-                    + next.slope.steepest() + ", above the tolerance of " + goal.tolerance
-                    + "; give more passes, a lower cost or a higher tolerance, or fit it after Prepare.scale()");
+            throw new LearnException(
+                    "logistic regression has not converged in " + next.done + " passes: its gradient is "
+                            + next.slope.steepest() + ", above the tolerance of " + goal.tolerance
+                            + "; give more passes, a lower cost or a higher tolerance, or fit it after Prepare.scale()");
         }
         return next;
     }

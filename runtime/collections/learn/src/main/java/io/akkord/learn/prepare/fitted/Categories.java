@@ -54,7 +54,8 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
                     .toList());
             if (all.get(column).size() > most) {
                 throw new LearnException("\"" + features.get(column).name() + "\" has more than " + most
-                        + " different values; leave it out if it is an identifier, use Prepare.words for free text, or raise the limit with Prepare.oneHot(...).withMostCategories");
+                        + " different values; leave it out if it is an identifier, use Prepare.words for"
+                        + " free text, or raise the limit with Prepare.oneHot(...).withMostCategories");
             }
         }
         return new Categories(features, most, all);
@@ -80,9 +81,8 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
             if (!features.get(i).isText()
                     && own.stream()
                             .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
-                onRounded.accept(
-                        name
-                                + " has numbers of 16 or more digits, so nearby values are rounded to one category; cast the column to VARCHAR");
+                onRounded.accept(name + " has numbers of 16 or more digits, so nearby values are rounded to one"
+                        + " category; cast the column to VARCHAR");
             }
         }
     }

@@ -40,8 +40,8 @@ public record Feature(String name, boolean isText, int index) {
     public static Feature ofText(Layout layout, String name) {
         Feature feature = of(layout, name);
         if (!feature.isText) {
-            throw new LearnException(
-                    "\"" + name + "\" is a number, and has no words; choose one of the string features " + layout.texts());
+            throw new LearnException("\"" + name
+                    + "\" is a number, and has no words; choose one of the string features " + layout.texts());
         }
         return feature;
     }
@@ -105,7 +105,8 @@ public record Feature(String name, boolean isText, int index) {
         for (String name : names.orElse(List.of())) {
             Feature feature = of(layout, name);
             if (feature.isText) {
-                throw new LearnException("\"" + name + "\" is a string, and this step accepts only numbers; leave it out");
+                throw new LearnException(
+                        "\"" + name + "\" is a string, and this step accepts only numbers; leave it out");
             }
             chosen[feature.index] = true;
         }

@@ -139,8 +139,7 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
     }
 
     static LearnException notConverged() {
-        return new LearnException(
-                "the SVM has not converged; give a lower cost, or fit it after Prepare.scale()");
+        return new LearnException("the SVM has not converged; give a lower cost, or fit it after Prepare.scale()");
     }
 
     svm_parameter parameter(boolean isRegression) {

@@ -35,7 +35,9 @@ public record ModelText(Layout layout, Target target, boolean isForest, Objectiv
         }
         if (header.getOrDefault("objective", "").isEmpty()) {
             throw new LearnException(
-                    "the LightGBM text has no objective, so the meaning of its scores is not known; if it is of a forest, load the directory that it was saved to, and otherwise train it with one of LightGBM's own objectives");
+                    "the LightGBM text has no objective, so the meaning of its scores is not known; if it"
+                            + " is of a forest, load the directory that it was saved to, and otherwise train it with"
+                            + " one of LightGBM's own objectives");
         }
         Objective objective = new Objective(header.getOrDefault("objective", ""));
         List<String> names = List.of(header.getOrDefault("feature_names", "").split(" "));

@@ -126,7 +126,8 @@ final class StageMatching {
         }
         if (!unused.isEmpty() && !job.settings().dropsUnusedState()) {
             throw new StreamException(
-                    "it has the offsets or state of " + describe(unused) + ", which cannot be matched unambiguously to any part of this program: " + describe(nodes)
+                    "it has the offsets or state of " + describe(unused)
+                            + ", which cannot be matched unambiguously to any part of this program: " + describe(nodes)
                             + ". To move an operator or add a similar one, first start the stream with"
                             + " KeyedStream.withStateName on it. To discard what is left over, use StreamOptions.droppingUnusedState()");
         }

@@ -30,8 +30,8 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
         Optional<String> version = source.choice().version();
         if (location.matches("(?s).*\\.metadata\\.json(\\.gz)?")) {
             if (version.isPresent()) {
-                throw new TableException(
-                        location + " already identifies one version; specify the table's directory, or choose a snapshot");
+                throw new TableException(location
+                        + " already identifies one version; specify the table's directory, or choose a snapshot");
             }
             return new MetadataFile(location, read(location, storage), List.of());
         }
@@ -78,9 +78,9 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
             boolean isAtEnd = i == 0 || number(other) == number(others.get(others.size() - 1));
             if (number(other) == number(last)
                     || (isAtEnd && read(other.url(), storage).lastUpdatedMillis() > metadata.lastUpdatedMillis())) {
-                throw new TableException(
-                        "Only the catalog knows whether " + last.url() + " or " + other.name()
-                                + " is current, as after a failed commit or when a table was created again; specify the metadata file instead of the directory");
+                throw new TableException("Only the catalog knows whether " + last.url() + " or " + other.name()
+                        + " is current, as after a failed commit or when a table was created again;"
+                        + " specify the metadata file instead of the directory");
             }
         }
     }

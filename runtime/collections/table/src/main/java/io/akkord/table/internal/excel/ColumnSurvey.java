@@ -71,10 +71,11 @@ final class ColumnSurvey {
         if (isText && given.isEmpty() && !examples.isEmpty() && (examples.size() > 1 || !hasWords)) {
             guesses.add(column + " is text because "
                     + (examples.size() > 1 ? "it mixes " : "the sheet stores it so, as it does ")
-                    + String.join(" and ", examples.values()) + "; else set types");
+                    + String.join(" and ", examples.values()) + "; to override, set types");
         }
         if (!isText && !firstMissing.isEmpty()) {
-            guesses.add(column + " has nulls for cells like " + firstMissing + "; else set its type to VARCHAR");
+            guesses.add(
+                    column + " has nulls for cells like " + firstMissing + "; to override, set its type to VARCHAR");
         }
         if (faulty > 0 && settings.ignoresErrors()) {
             guesses.add(column + " has nulls for " + faulty

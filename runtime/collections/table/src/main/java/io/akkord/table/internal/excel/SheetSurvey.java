@@ -40,8 +40,8 @@ final class SheetSurvey {
         this.settings = settings;
         this.place = place(file, sheet);
         if (settings.sheet().isEmpty() && workbook.sheetNames().size() > 1) {
-            guesses.add(
-                    "only " + place + " is read of " + ColumnNames.shown(workbook.sheetNames()) + "; else set sheet");
+            guesses.add("only " + place + " is read of " + ColumnNames.shown(workbook.sheetNames())
+                    + "; to override, set sheet");
         }
         SheetRows all = workbook.rows(sheet, settings.range());
         List<List<Cell>> head = withoutHeader(readHead(all));
@@ -113,7 +113,7 @@ final class SheetSurvey {
                 settings.range().firstRow() > 0 || !settings.header().orElse(true) ? 0 : SheetHead.countTitles(head);
         if (titles > 0) {
             guesses.add("titles above the table are left out (up to " + place + ", row "
-                    + head.get(titles - 1).get(0).row() + "); else set range");
+                    + head.get(titles - 1).get(0).row() + "); to override, set range");
         }
         return head.subList(titles, head.size());
     }
@@ -131,12 +131,12 @@ final class SheetSurvey {
                                 "may be names, values or a title; set header = true or header = false, or a range that begins below a title"));
         if (!hasHeader) {
             if (settings.header().isEmpty()) {
-                guesses.add(place + " has no row of names; else set header = true");
+                guesses.add(place + " has no row of names; to override, set header = true");
             }
             return table;
         }
         if (settings.header().isEmpty()) {
-            guesses.add("row " + first.get(0).row() + " names the columns; else set header = false");
+            guesses.add("row " + first.get(0).row() + " names the columns; to override, set header = false");
         }
         for (Cell cell : first) {
             header.put(cell.column(), cell.text().replace("\0", "").strip());
@@ -202,7 +202,8 @@ final class SheetSurvey {
                 && settings.range().lastRow() == CellRange.OPEN) {
             throw question(
                     below,
-                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends the table at its first empty row, stop_at_empty = false continues reading");
+                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends"
+                            + " the table at its first empty row, stop_at_empty = false continues reading");
         }
         if (!hasGap) {
             guesses.add("empty rows are left out (" + place + ", row "

@@ -198,7 +198,8 @@ public final class SqlSession implements AutoCloseable {
             zone = named;
         } catch (DateTimeException unknown) {
             throw new TableException(
-                    "there is no time zone " + name + "; use a zone such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
+                    "there is no time zone " + name + "; use a zone such as 'Europe/Berlin', 'UTC' or '+05:30'",
+                    unknown);
         }
     }
 

@@ -43,7 +43,7 @@ public final class FormatChoice {
         String shown = "column " + ColumnNames.quoted(name);
         if (hasFalseGroups(column.formats().get(0), column)) {
             guesses.add(shown + " is text, because the marks in " + column.notNeutral()
-                    + " hardly separate thousands here; else set types");
+                    + " hardly separate thousands here; to override, set types");
             return CellFormat.TEXT;
         }
         CellFormat chosen = chooseNotation(name, column);
@@ -52,13 +52,12 @@ public final class FormatChoice {
         }
         if (chosen.type().kind() == CellType.Kind.FLOATING) {
             column.notANumber()
-                    .ifPresent(
-                            value -> guesses.add(
-                                    shown + " has " + value
-                                            + ", which is not null and makes sums and means NaN; else set nullstr for CSV, or filter by isnan"));
+                    .ifPresent(value -> guesses.add(shown + " has " + value
+                            + ", which is not null and makes sums and means NaN; to override, set"
+                            + " nullstr for CSV, or filter by isnan"));
             column.rounded()
-                    .ifPresent(value ->
-                            guesses.add(shown + " is DOUBLE, which rounds " + value + "; else set types to a DECIMAL"));
+                    .ifPresent(value -> guesses.add(
+                            shown + " is DOUBLE, which rounds " + value + "; to override, set types to a DECIMAL"));
         }
         return chosen;
     }
@@ -77,7 +76,7 @@ public final class FormatChoice {
                                     chosen.convention().option));
         }
         guesses.add("column " + quoted + " has groups of digits like " + column.lastDecisive()
-                + ", which are read as numbers; else set types");
+                + ", which are read as numbers; to override, set types");
     }
 
     /** Whether the values are addresses, or their only reading as numbers contradicts the fractions of other columns. */
@@ -103,7 +102,8 @@ public final class FormatChoice {
     private CellFormat chooseNotation(String name, ColumnGuess column) {
         CellFormat first = column.formats().get(0);
         String shown = "column " + ColumnNames.quoted(name);
-        column.spoiler().ifPresent(value -> guesses.add(shown + " is text because of " + value + "; else set types"));
+        column.spoiler()
+                .ifPresent(value -> guesses.add(shown + " is text because of " + value + "; to override, set types"));
         if (column.isUnknown()) {
             unknown.add(name);
         }
@@ -127,7 +127,7 @@ public final class FormatChoice {
                 && (isAmbiguous
                         || convention != Convention.DECIMAL_POINT
                         || chosen.type().kind() == CellType.Kind.INTEGER)) {
-            guesses.add("%s has values like %s, in the notation with %s; else set %s"
+            guesses.add("%s has values like %s, in the notation with %s; to override, set %s"
                     .formatted(shown, column.notNeutral(), convention.meaning, convention.opposite().option));
         }
         return chosen;
@@ -136,7 +136,7 @@ public final class FormatChoice {
     /** Of the choices so far, a line for each that may surprise. */
     public List<String> guesses() {
         String withoutValues = "no sampled row has a value in " + ColumnNames.shown(unknown)
-                + ", which is read as text; else set types or sample_size";
+                + ", which is read as text; to override, set types or sample_size";
         return Stream.concat(guesses.stream(), unknown.isEmpty() ? Stream.empty() : Stream.of(withoutValues))
                 .toList();
     }

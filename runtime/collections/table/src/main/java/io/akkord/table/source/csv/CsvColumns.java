@@ -119,7 +119,7 @@ final class CsvColumns {
                 .filter(column -> !column.nullWord.isEmpty())
                 .findFirst()
                 .ifPresent(column -> guesses.add(column.nullWord + " means null in column "
-                        + ColumnNames.quoted(column.name) + "; else set nullstr"));
+                        + ColumnNames.quoted(column.name) + "; to override, set nullstr"));
         note(
                 typed.stream().filter(column -> !column.hasBareValue && !column.guess.isGiven()),
                 "are not read as text, although their values have quotes",
@@ -141,7 +141,7 @@ final class CsvColumns {
     private static void note(Stream<Sampled> columns, String guess, List<String> guesses) {
         List<String> names = columns.map(column -> column.name).toList();
         if (!names.isEmpty()) {
-            guesses.add("the columns " + ColumnNames.shown(names) + " " + guess + "; else set types");
+            guesses.add("the columns " + ColumnNames.shown(names) + " " + guess + "; to override, set types");
         }
     }
 

@@ -98,7 +98,7 @@ final class CsvSampler implements Sampler {
             resolveNamesOfOptions(label);
         }
         List<String> lines = new ArrayList<>();
-        guesses.forEach((option, guess) -> lines.add(guess + "; else set " + option));
+        guesses.forEach((option, guess) -> lines.add(guess + "; to override, set " + option));
         List<CellFormat> formats = columns.formats(settings.dialect().separator() != ';', lines);
         CsvFormat format = new CsvFormat(
                 settings, formats, source.files().unionByName() ? Optional.empty() : Optional.ofNullable(first));

@@ -54,7 +54,9 @@ public final class DriftedTypes {
                         FileSet.shown(other.file));
         SqlType type = merge(known.type, other.type, drift);
         if (!holds(type, known.type) || !holds(type, other.type) || hasZone(known.type) != hasZone(other.type)) {
-            guesses.put(known.name, drift + ", so it is read as " + type + (hasTypesOption ? "; else set types" : ""));
+            guesses.put(
+                    known.name,
+                    drift + ", so it is read as " + type + (hasTypesOption ? "; to override, set types" : ""));
         }
         return type.equals(known.type) ? known : new Typed(known.name, type, other.file);
     }

@@ -91,7 +91,7 @@ record KeyType(String name, Optional<String> guess) {
                 .orElse(values.iterator().next());
         return new KeyType(
                 type,
-                Optional.of("partition key %s is %s because of values such as %s; else set hive_types"
+                Optional.of("partition key %s is %s because of values such as %s; to override, set hive_types"
                         .formatted(
                                 ColumnNames.quoted(key),
                                 type.equals(TEXT) ? "text" : type,

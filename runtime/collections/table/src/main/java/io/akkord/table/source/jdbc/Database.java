@@ -90,7 +90,8 @@ public record Database(
     void requireAllowed(List<String> allowed) {
         if (url.startsWith("jdbc:duckdb:")) {
             throw new TableException(
-                    this + " would start an engine that bypasses the worker's restrictions; export its tables as Parquet");
+                    this + " would start an engine that bypasses the worker's restrictions; export its tables as"
+                            + " Parquet");
         }
         if (!allowed.contains("*") && !allowed.contains(url)) {
             throw new TableException(

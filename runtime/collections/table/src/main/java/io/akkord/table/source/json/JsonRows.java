@@ -96,8 +96,8 @@ final class JsonRows {
                 readValues(text, visitor);
             } catch (BadRow bad) {
                 throw extras.skipsBadRows() && bad.canBeSkipped()
-                        ? bad.fatal(
-                                "such a row can only be skipped in JSON Lines; if the file has that format, set format = 'newline_delimited'")
+                        ? bad.fatal("such a row can only be skipped in JSON Lines; if the file has that"
+                                + " format, set format = 'newline_delimited'")
                         : bad;
             }
         }

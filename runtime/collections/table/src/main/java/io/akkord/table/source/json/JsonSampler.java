@@ -125,17 +125,17 @@ final class JsonSampler implements Sampler {
         List<String> guesses = new ArrayList<>(choice.guesses());
         fields.forEach((name, field) -> field.mixedAt()
                 .ifPresent(place -> guesses.add("column " + ColumnNames.quoted(name)
-                        + " is text, as it has values of several kinds (" + place + "); else set types")));
+                        + " is text, as it has values of several kinds (" + place + "); to override, set types")));
         List<String> converted = namesOf(ShapeGuess::convertsStrings);
         if (!converted.isEmpty()) {
             guesses.add("the strings of " + ColumnNames.shown(converted)
-                    + " are read as dates, times or numbers; else set types");
+                    + " are read as dates, times or numbers; to override, set types");
         }
         JsonFormat format = new JsonFormat(shapes, maxRowBytes);
         if (isComplete || !context.options().columns().isEmpty()) {
             format = format.withOtherFields();
         } else {
-            guesses.add("the columns are the fields of the sampled rows; else set sample_size = -1");
+            guesses.add("the columns are the fields of the sampled rows; to override, set sample_size = -1");
         }
         return new Guess(
                 extras.equals(JsonExtras.NONE) ? format : new JsonReader(format, extras),

@@ -157,7 +157,8 @@ final class ValueReader {
                     BadRow.Kind.CAST,
                     rows,
                     column,
-                    ColumnNames.quoted(parser.getText()) + " is not the start of a valid " + ColumnNames.quoted(shape.type()));
+                    ColumnNames.quoted(parser.getText()) + " is not the start of a valid "
+                            + ColumnNames.quoted(shape.type()));
         }
     }
 

@@ -115,8 +115,8 @@ final class ParquetListing implements PrunableSource {
         }
         List<String> guesses = new ArrayList<>(schema.guesses());
         if (files.size() > seen.size() && !seen.containsAll(files)) {
-            guesses.add(
-                    "the files that the query does not need are taken to have the same column types as those that were looked at; else set union_by_name = true");
+            guesses.add("the files that the query does not need are taken to have the same column types as"
+                    + " those that were looked at; to override, set union_by_name = true");
         }
         List<TableField> fields = schema.fields();
         return paths.listing(

@@ -97,7 +97,6 @@ final class ConstantFolding {
     }
 
     private TableException notConstant(String why) {
-        return new TableException(
-                "The arguments of " + called + " must be literals or constant expressions: " + why);
+        return new TableException("The arguments of " + called + " must be literals or constant expressions: " + why);
     }
 }

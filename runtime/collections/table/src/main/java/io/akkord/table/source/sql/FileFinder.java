@@ -53,7 +53,8 @@ final class FileFinder {
 
     static TableException noQuery() {
         return new TableException(
-                "The text must be exactly one query, such as SELECT, FROM or WITH; statements that write data or change settings are not allowed");
+                "The text must be exactly one query, such as SELECT, FROM or WITH; statements that write"
+                        + " data or change settings are not allowed");
     }
 
     /** @param outer the names of tables that are in scope */

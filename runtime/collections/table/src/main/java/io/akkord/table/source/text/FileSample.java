@@ -95,7 +95,8 @@ final class FileSample {
     private void sample(TextFile file) throws IOException {
         if (settings.encoding().isEmpty() && !file.charset().equals(StandardCharsets.UTF_8)) {
             encodingGuesses.putIfAbsent(
-                    file.charset(), FileSet.shown(file.stored()) + " is in " + file.charset() + "; else set encoding");
+                    file.charset(),
+                    FileSet.shown(file.stored()) + " is in " + file.charset() + "; to override, set encoding");
         }
         long mostBytes = settings.sampleRows() == TextSettings.USUAL_SAMPLE ? SAMPLED_BYTES : Long.MAX_VALUE;
         Sampler.Extent share =

@@ -14,7 +14,8 @@ import java.util.Optional;
 /** A file as UTF-8 without a byte order mark, however it is compressed and encoded. A small one is fetched only once. */
 public final class TextFile {
     private static final String ADVICE =
-            "; specify the encoding, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254', 'MacRoman' or 'Shift_JIS'";
+            "; specify the encoding, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254',"
+                    + " 'MacRoman' or 'Shift_JIS'";
 
     private final Storage storage;
     private final StoredFile stored;
