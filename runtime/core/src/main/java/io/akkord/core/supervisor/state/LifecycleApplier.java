@@ -34,7 +34,7 @@ final class LifecycleApplier {
 
     void paused(GraphEvent.GraphPaused paused) {
         truth.pause = StatusPrefix.paused(paused.by(), paused.wallMillis())
-                + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; continue it with akkord resume";
+                + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; akkord resume continues it";
     }
 
     void unpaused() {

@@ -22,7 +22,7 @@ public final class TaskFailures {
             "",
             Failure.of(
                     AkkordException.class.getName(),
-                    "too many tasks failed to keep every exception; akkord explain shows this task's exception"));
+                    "too many tasks failed to keep what each threw; akkord explain shows it"));
 
     /**
      * How a task failed for good.
