@@ -32,7 +32,7 @@ final class Diagnosis {
     private static final int LINE_CHARS = 400;
     private static final Pattern WARNING = Pattern.compile("\\b(WARN|ERROR)\\b");
     private static final Pattern MEMBERSHIP = Pattern.compile(
-            "founds the cluster|Welcome from|Leader is (re)?moving|registered with coordinator|no longer"
+            "starts the cluster|Welcome from|Leader is (re)?moving|registered with coordinator|no longer"
                     + " a member of the cluster" + "|Leader can currently not|gossip.* from unknown");
 
     private Diagnosis() {}

@@ -59,11 +59,11 @@ public final class ImagePipeline {
     /**
      * The images of a folder.
      *
-     * @throws SettingsException when it is no folder, or the one to write into
+     * @throws SettingsException when it is not a directory, or is the one to write into
      */
     public static ImageBag folder(Path folder, Path out) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new SettingsException("--in " + folder + " is no folder");
+            throw new SettingsException("--in " + folder + " is not a directory");
         }
         if (Files.exists(out) && Files.isSameFile(folder, out)) {
             throw new SettingsException("--out is the folder of --in, whose images would be overwritten; name another");

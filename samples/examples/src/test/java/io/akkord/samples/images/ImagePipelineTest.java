@@ -80,7 +80,7 @@ class ImagePipelineTest {
     void foldersThatMakeNoSenseAreRefused() {
         assertThatThrownBy(() -> ImagePipeline.folder(folder.resolve("missing"), folder))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("missing is no folder");
+                .hasMessageContaining("missing is not a directory");
         assertThatThrownBy(() -> ImagePipeline.folder(folder, folder.resolve(".")))
                 .hasMessageContaining("would be overwritten");
     }
