@@ -93,7 +93,8 @@ public final class StreamOptions {
     /**
      * Lets the wall clock advance the watermark, so that windows close and timers fire even when no records arrive. The
      * watermark of a split without unread records stays at most {@code lag} behind the clock. A record that takes
-     * longer than {@code lag} to reach the source may be late. By default, only records advance the watermark.
+     * longer than {@code lag} to reach the source may be late. By default, the watermark follows the clock only for
+     * records whose event time is the time of reading.
      */
     public StreamOptions withMaxWatermarkLag(Duration lag) {
         return with(draft -> draft.maxLagMillis = Millis.of("the maximum watermark lag", lag, 0));
