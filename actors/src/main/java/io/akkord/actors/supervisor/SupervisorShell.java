@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.core.name.UserNames;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.GraphReports;
@@ -421,7 +422,13 @@ final class SupervisorShell {
         if (ended) {
             workers.graphEnded();
             entry.ended(decision.events());
-            errands.end(scheduler.status(id).state() == GraphStatus.State.FAILED && !id.isTransient());
+            GraphStatus status = scheduler.status(id);
+boolean failed = status.state() == GraphStatus.State.FAILED;
+errands.end(failed && !id.isTransient());
+// A named graph often has no client that waits for it and would see the exception.
+if (failed && UserNames.is(id, 0) && decision.events().stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
+context.getLog().warn("graph {} has failed: {}", id, status.message().orElse("").replaceAll("\\p{Cntrl}", " "));
+}
         }
         requests.recorded(news);
         hasHandedOver = scheduler.interventions().handsOver();

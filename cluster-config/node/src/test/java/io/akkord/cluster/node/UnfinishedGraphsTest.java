@@ -182,6 +182,23 @@ class UnfinishedGraphsTest {
         }
     }
 
+    @Test
+    void onlyANamedGraphLogsThatItHasFailed() {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.addAppender(notices);
+        try (AkkordNode node = program("off")) {
+            Task<Integer> failing = Task.literal("te\nn").map(Integer::parseInt);
+            assertThatThrownBy(() -> node.akkord().compute(failing)).hasMessageContaining("For input string");
+            assertThatThrownBy(() -> node.akkord().compute("refund", failing)).hasMessageContaining("For input string");
+        } finally {
+            root.detachAppender(notices);
+        }
+        assertThat(notices.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains("For input string")))
+                .singleElement()
+                .asString()
+                .contains("graph refund has failed", "\"te n\"");
+    }
+
     static final class Tickets {
         int last;
 
