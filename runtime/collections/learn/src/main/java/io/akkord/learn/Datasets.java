@@ -161,7 +161,7 @@ public final class Datasets {
     private static LearnException taken(GraphId graph, GraphRejectedException refused) {
         return new LearnException(
                 "the name \"" + graph.value() + "\" belongs to other data, or its files have changed; give another"
-                        + " name, or delete that graph and the trainings on it",
+                        + " name, or delete that graph and the trainings on it with Session.delete or akkord delete",
                 refused);
     }
 }

@@ -352,6 +352,14 @@ class BoostingTest {
     }
 
     @Test
+    void aForestWarnsOfAnIdentifierInASmallTable() {
+        Dataset data = select("'t' || i as id, i % 9 as x, x > 4 as y", 200).classes("y");
+
+        assertThat(Warnings.during(() -> session.compute(Forest.ofTrees(2).fit(data))))
+                .contains("\"id\" has 200 categories in 200 rows");
+    }
+
+    @Test
     void aForestFindsRareWordsInRowsThatAreSortedByLabel() {
         Split split = select(
                         "i < 1000 as spam, if(spam, 'offer' || i % 50, 'word' || i % 500) || ' dear' as body", 4000)

@@ -74,9 +74,9 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
                                 + " has integers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
             }
             List<String> own = values.get(i);
-            if (own.size() > Math.max(1000, rows / 2)) {
+            if (own.size() > Math.max(50, rows / 2)) {
                 warn(name + " has " + own.size() + " categories in " + rows
-                        + " rows; leave it out if it holds names, or use Prepare.words if it holds prose");
+                        + " rows; leave it out if it is an identifier, or use Prepare.words for free text");
             }
             if (!features.get(i).isText()
                     && own.stream()
