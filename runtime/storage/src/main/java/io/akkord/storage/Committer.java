@@ -23,7 +23,7 @@ interface Committer {
 
     static IOException taken(Location target) {
         return new FileAlreadyExistsException(
-                target.toString(), null, "exists already; write to another directory, or enable overwriting");
+                target.toString(), null, "exists already; write to another directory, or enable overwriting, as with overwrite()");
     }
 
     static IOException lost(Location target, Part part) {

@@ -26,9 +26,9 @@ public final class ReverseConnectionCheck {
         String own = system.address().hostPort().replaceFirst(".*@", "");
         return ask(system, there, patience)
                 .thenApply(answer -> Check.WAY_BACK.ok(at + " reaches " + own))
-                .exceptionally(silence -> Check.WAY_BACK.failed(at + " lets this program in, but its answer has not"
+                .exceptionally(silence -> Check.WAY_BACK.failed(at + " accepts this program, but its answer has not"
                         + " reached " + own + " in " + Units.show(patience)
-                        + ". Open that port for it in the firewall (akkord.port-range fixes the ports), or give an"
+                        + ". Unless the coordinator is just starting or busy," + " open that port for it in the firewall (akkord.port-range fixes the ports), or give an"
                         + " address that it reaches by --host or akkord.host"
                         + (visit.wasGreeted()
                                 ? ""

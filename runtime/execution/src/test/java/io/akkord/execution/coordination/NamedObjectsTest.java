@@ -47,7 +47,7 @@ class NamedObjectsTest {
         SharedQueue<Long> numbers = shared.queue("q", Long.class);
         numbers.put(1L);
 
-        assertThatThrownBy(() -> numbers.poll(Duration.ZERO)).hasMessageContaining("no java.lang.Long");
+        assertThatThrownBy(() -> numbers.poll(Duration.ZERO)).hasMessageContaining("not a java.lang.Long");
         assertThat(numbers.poll(Duration.ZERO)).contains(1L);
         assertThat(shared.queue("q", String.class).poll(Duration.ZERO)).contains("text");
     }

@@ -91,11 +91,11 @@ final class StrictJson {
                     return parse.apply(parser.getText());
                 } catch (DateTimeException e) {
                     String problem = e instanceof DateTimeParseException
-                            ? "is not a valid " + type.getSimpleName() + " in ISO 8601 or another common format"
+                            ? "is not a valid " + type.getSimpleName() + " in ISO 8601 or another common format" + (type == Instant.class ? " with a zone offset" : "")
                             : String.valueOf(e.getMessage());
                     throw JsonMappingException.from(
                             parser,
-                            "%s %s; read it as a string or number, and convert it with map"
+                            "%s %s; declare the field as a string or number, and convert it in your own code"
                                     .formatted(UnicodeText.truncate(parser.getText(), 60), problem),
                             e);
                 }

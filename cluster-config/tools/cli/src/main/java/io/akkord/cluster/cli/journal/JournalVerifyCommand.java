@@ -141,7 +141,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
                             .put("harmless", harmless));
         }
         context.terminal()
-                .say(findings.size() + " items checked in " + journal + ": " + damaged + " damaged"
+                .say(findings.size() + " histories and files checked in " + journal + ": " + damaged + " damaged"
                         + (harmless > 0 ? ", " + harmless + " with corrupt bytes that caused no data loss" : ""));
         return damaged > 0 ? worst(findings) : ExitCode.OK;
     }
