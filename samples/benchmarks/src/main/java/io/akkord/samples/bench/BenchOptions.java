@@ -39,8 +39,8 @@ public final class BenchOptions {
 
     @Option(
             names = "--warm-seconds",
-            description = "Sets the length of the unmeasured warm-up, in seconds. The default is 10, except for"
-                    + " latency (30) and taskbench --metg (30, or 75 with --workers).")
+            description = "Sets the length of the unmeasured warm-up, in seconds. The default is 10, but 30 for the"
+                    + " latency benchmark and for taskbench --metg, and 75 for taskbench --metg with --workers.")
     private @Nullable Integer warmSeconds;
 
     @Option(names = "--runs", description = "Sets the number of measured runs. Default: ${DEFAULT-VALUE}.")

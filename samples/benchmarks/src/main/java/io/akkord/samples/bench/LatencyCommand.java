@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
         name = "latency",
         description = {
             "Measures the latency of single-task graphs.",
-            "The graphs run sequentially. Time is measured from submission, including compilation, until"
-                    + " the client has the result.",
+            "The graphs run sequentially. Time is measured from submission, including the compilation of the graph,"
+                    + " until the client has the result.",
             "By default the graphs have no journal, so they do not wait for the disk."
         })
 public final class LatencyCommand implements Callable<Integer> {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
             "Measures the coordinator's heap usage per task.",
             "The heap is measured after a full garbage collection, before and after a graph is submitted"
                     + " to a cluster without workers.",
-            "The graph consists of unfused chains of tasks with derived keys. Each task has one input,"
-                    + " except for the first task of a chain."
+            "The graph consists of chains of tasks that have automatically derived keys and are not fused into larger"
+                    + " tasks. Each task has one input, except for the first task of a chain."
         })
 public final class MemoryCommand implements Callable<Integer> {
 

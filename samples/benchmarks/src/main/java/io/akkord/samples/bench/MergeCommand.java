@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
         name = "merge",
         description = {
             "Measures graphs that merge the results of many tiny tasks.",
-            "Time is measured from submission, including compilation, until the client has the result."
+            "Time is measured from submission, including the compilation of the graph, until the client has the result."
                     + " The report shows the first run in new processes (cold) and the median of the runs after"
                     + " the warm-up."
         })

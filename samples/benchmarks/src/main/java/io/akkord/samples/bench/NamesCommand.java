@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
         name = "names",
         description = {
             "Measures the cost of keeping the names of finished graphs.",
-            "The benchmark completes named graphs with one effect each, then kills and restarts the"
-                    + " coordinator. It measures disk usage, heap usage and startup time, and resubmits some"
-                    + " graphs to check that no effect is repeated.",
+            "The benchmark completes named graphs with one side effect each, then kills and restarts the coordinator."
+                    + " The benchmark measures the coordinator's disk usage, heap usage and startup time, and"
+                    + " resubmits some graphs to check that no side effect is repeated.",
             "The baseline is the same coordinator with an empty journal."
         })
 public final class NamesCommand implements Callable<Integer> {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
         name = "rsds",
         description = {
             "Measures a graph from the RSDS benchmark suite.",
-            "This suite is used to compare RSDS and HyperQueue with Dask. Here its graphs run with"
-                    + " synthetic tasks.",
+            "The RSDS suite is used to compare the task schedulers RSDS and HyperQueue with Dask. This command runs"
+                    + " the suite's graphs with synthetic tasks.",
             "By default, tasks take no time and return 8 bytes, so only the runtime's overhead is"
                     + " measured. Specify --times 1 --sizes 1 for the suite's own run times and result sizes."
         })
@@ -30,8 +30,8 @@ public final class RsdsCommand extends GraphBenchCommand {
 
     @Option(
             names = "--size",
-            description = "Sets the depth for tree, the number of partitions per axis for numpy and bag, and the"
-                    + " number of partitions for other graphs. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the depth of the tree graph, the number of partitions per axis for the numpy and bag"
+                    + " graphs, and the number of partitions for other graphs. Default: ${DEFAULT-VALUE}.")
     private int size = 360;
 
     @Option(

@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
             "Measures how much a worker with a small heap spills to disk.",
             "Each of many root tasks returns 1 MiB to its own slow consumer, and the results of the"
                     + " consumers are summed.",
-            "The exit code is 0 only if the sum is correct and disk usage stayed within the limit."
+            "The exit code is 0 only if the sum is correct and disk usage stayed within the benchmark's fixed limit,"
+                    + " which the output shows."
         })
 public final class SpillCommand implements Callable<Integer> {
 

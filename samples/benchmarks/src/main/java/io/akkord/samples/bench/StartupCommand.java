@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "startup",
         description = {
             "Measures the time from process start to the first result.",
-            "A program with one task is started alternately by the launcher, which uses a class data"
+            "A program with one task is started alternately by the akkord script, which uses a class data sharing"
                     + " archive, and by plain java -cp. Each run has its own directory and journal."
         })
 public final class StartupCommand implements Callable<Integer> {
@@ -38,7 +38,8 @@ public final class StartupCommand implements Callable<Integer> {
 
     @Option(
             names = "--runs",
-            description = "Sets the number of measured starts for each of the two methods. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of measured starts with the akkord script, and also with plain java -cp."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int runs = 7;
 
     @Mixin

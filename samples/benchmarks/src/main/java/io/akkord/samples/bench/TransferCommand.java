@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "Tasks on one worker produce results of a given size, and tasks on the other worker consume"
                     + " one result each. For comparison, alternate runs send the same number of bytes through a"
                     + " plain socket.",
-            "Time is measured from the submission of the consumers until the client has the last result."
+            "Time is measured from the submission of the consuming tasks until the client has the last result."
         })
 public final class TransferCommand implements Callable<Integer> {
 

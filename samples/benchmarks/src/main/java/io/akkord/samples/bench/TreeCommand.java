@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
         name = "tree",
         description = {
             "Measures graphs that sum numbers in a binary tree.",
-            "Each graph adds 2^depth numbers pairwise. Time is measured from submission, including"
-                    + " compilation, until the client has the result."
+            "Each graph adds 2^depth numbers pairwise. Time is measured from submission, including the compilation of"
+                    + " the graph, until the client has the result."
         })
 public final class TreeCommand extends GraphBenchCommand {
 

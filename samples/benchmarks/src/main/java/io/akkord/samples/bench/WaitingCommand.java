@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
         name = "waiting",
         description = {
             "Measures the cost of graphs that wait for a signal.",
-            "The benchmark kills and restarts the coordinator. It then measures the time until a new"
-                    + " graph is accepted, heap usage, idle processor time, and the time from a signal to the"
-                    + " completion of its graph.",
+            "The benchmark kills and restarts the coordinator. After the coordinator restarts, the benchmark measures"
+                    + " the time until a new graph is accepted, heap usage, idle processor time, and the time from a"
+                    + " signal to the completion of its graph.",
             "The baseline is the same coordinator with an empty journal."
         })
 public final class WaitingCommand implements Callable<Integer> {
@@ -51,8 +51,8 @@ public final class WaitingCommand implements Callable<Integer> {
 
     @Option(
             names = "--idle-seconds",
-            description = "Sets how many seconds the idle coordinator is left to settle. It is then measured for the"
-                    + " same length of time. Default: ${DEFAULT-VALUE}.")
+            description = "Sets how many seconds the idle coordinator is left to settle. After settling, the idle"
+                    + " coordinator is measured for the same number of seconds. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds = 20;
 
     @Mixin

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         name = "chaos",
         description = {
             "Tests a cluster under randomly injected faults.",
-            "Graphs and workflows run on three coordinator processes and two worker processes, with"
-                    + " their own PostgreSQL server. Afterward, the command removes all faults, compares the"
+            "Graphs and workflows run on three coordinator processes and two worker processes, with their own"
+                    + " PostgreSQL server. At the end of the test, the command removes all faults, compares the"
                     + " results with a sequential run, and audits every journal.",
             "The exit code is 0 only if nothing was lost, wrong, recorded twice or left hanging."
         })
@@ -61,7 +61,8 @@ public final class ChaosCommand implements Callable<Integer> {
 
     @Option(
             names = "--profile",
-            description = "Selects the timeouts for detecting a failed node: fast or shipped. Default: fast.")
+            description = "Selects the timeouts for detecting a failed node: fast, or shipped for Akkord's standard"
+                    + " timeouts. Default: fast.")
     private Timing timing = Timing.fast;
 
     @Option(
@@ -120,7 +121,8 @@ public final class ChaosCommand implements Callable<Integer> {
         outcome.verdict().violations().forEach(terminal::error);
         terminal.say(String.format(
                 Locale.ROOT,
-                "%d faults of %d kinds over %d graphs (%d growing, %d effects) and %d orders in %.0f s: %d lost, %d wrong, %d recorded twice, %d hung, %d charged twice, %d lost signals",
+                "%d faults of %d kinds over %d graphs (%d growing, %d effects) and %d orders in %.0f s: %d lost, %d"
+                        + " wrong, %d recorded twice, %d hung, %d charged twice, %d lost signals",
                 faults(outcome),
                 outcome.kinds().size(),
                 verdict.graphs(),

@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
         name = "crawl",
         description = {
             "Runs a crawler that survives crashes.",
-            "A growing graph follows the links between generated pages. Meanwhile, all processes are"
-                    + " repeatedly killed with SIGKILL and restarted.",
-            "The exit code is 0 only if the result contains every page, and no page was read again after"
-                    + " its links were durable."
+            "A growing graph follows the links between generated pages. During the run, all processes are repeatedly"
+                    + " killed with SIGKILL and restarted.",
+            "The exit code is 0 only if the result contains every page, and no page was read again after its links had"
+                    + " been stored durably."
         })
 public final class CrawlCommand extends GrowingCommand {
 

@@ -21,11 +21,11 @@ import picocli.CommandLine.Option;
         name = "drill",
         description = {
             "Checks that durable results survive crashes.",
-            "A graph runs on a local cluster. Meanwhile, all processes are repeatedly killed with"
+            "A graph runs on a local cluster. During the run, all processes are repeatedly killed with"
                     + " SIGKILL and restarted.",
-            "The exit code is 0 only if the result is correct, no task with a durable result ran again,"
-                    + " and every kill hit an unfinished graph. In addition, a kill may lose only running tasks"
-                    + " and the completions that are allowed to wait for the journal."
+            "The exit code is 0 only if the result is correct, no task with a durable result ran again, and every kill"
+                    + " hit an unfinished graph. The drill also fails if a kill loses more than the running tasks and"
+                    + " the permitted backlog of completed tasks that the journal has not yet recorded."
         })
 public final class DrillCommand implements Callable<Integer> {
 
@@ -103,8 +103,8 @@ public final class DrillCommand implements Callable<Integer> {
                 + outcome.recomputedForLineage());
         terminal.say(String.format(
                 Locale.ROOT,
-                "lost by a kill, running or unrecorded: at most %,d tasks (allowed: %,d); supervisor ready %.2f s after its"
-                        + " node was up, %.2f s after its start, at the latest",
+                "lost by a kill, running or unrecorded: at most %,d tasks (allowed: %,d); supervisor ready %.2f s"
+                        + " after its node was up, %.2f s after its start, at the latest",
                 mostUnrecorded(outcome),
                 mostLost(),
                 longest(outcome, Toll::readySeconds),

@@ -23,9 +23,10 @@ import picocli.CommandLine.Option;
             "Measures the failover from one coordinator to another.",
             "A graph runs on a cluster whose journal is in PostgreSQL, and the coordinator that"
                     + " supervises the graph is killed. The sample includes the PostgreSQL server.",
-            "The exit code is 0 only if the result is correct and another coordinator took over in time."
-                    + " In addition, no task that was recorded, or that finished during the failover, may run"
-                    + " again, and the old supervisor must not write after its successor."
+            "The exit code is 0 only if the result is correct and another coordinator took over in time. The sample"
+                    + " also fails if a task runs again that was recorded as completed or that finished during the"
+                    + " failover. The old coordinator must not write to the graph's journal after the new coordinator"
+                    + " has done so."
         })
 public final class FailoverCommand implements Callable<Integer> {
 
@@ -42,7 +43,8 @@ public final class FailoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--profile",
-            description = "Selects the timeouts for detecting a failed node: shipped or fast. Default: shipped.")
+            description = "Selects the timeouts for detecting a failed node: fast, or shipped for Akkord's standard"
+                    + " timeouts. Default: shipped.")
     private Timing timing = Timing.shipped;
 
     @Option(
@@ -101,7 +103,8 @@ public final class FailoverCommand implements Callable<Integer> {
     private void say(Outcome outcome, double limit) {
         terminal.say(String.format(
                 Locale.ROOT,
-                "another coordinator dispatched %.1f s later (at most %.0f s are allowed); %,d tasks ran %,d times in %.1f s",
+                "another coordinator dispatched %.1f s later (at most %.0f s are allowed); %,d tasks ran %,d times in"
+                        + " %.1f s",
                 outcome.recoverySeconds(),
                 limit,
                 drill.tasks(),

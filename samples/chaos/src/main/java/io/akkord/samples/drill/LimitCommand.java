@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
         name = "limit",
         description = {
             "Checks that a concurrency limit holds during crashes.",
-            "The tasks of many clients share one limit, while workers and the coordinator are killed"
+            "The tasks of many clients share one concurrency limit, while workers and the coordinator are killed"
                     + " alternately with SIGKILL.",
-            "The exit code is 0 only if an external observer never saw the limit exceeded and every"
+            "The exit code is 0 only if an external observer never saw the concurrency limit exceeded and every"
                     + " client received its results."
         })
 public final class LimitCommand implements Callable<Integer> {

@@ -11,19 +11,20 @@ import picocli.CommandLine.Option;
         description = {
             "Runs nested task calls that survive crashes.",
             "The sample adds numbers with tasks that each call the next task and wait for its result."
-                    + " Meanwhile, all processes are repeatedly killed with SIGKILL and restarted.",
+                    + " During the run, all processes are repeatedly killed with SIGKILL and restarted.",
             "The exit code is 0 only if the sum is correct and no task with a durable result ran again."
         })
 public final class NestedCommand extends GrowingCommand {
 
     @Option(
             names = "--calls",
-            description = "Sets the number of times that tasks call compute. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of times that a task calls another task with compute(). Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int calls = 5_000;
 
     @Option(
             names = "--chains",
-            description = "Sets the number of top-level tasks. With fewer of these tasks, the calls are nested more"
+            description = "Sets the number of top-level tasks. With fewer top-level tasks, the calls are nested more"
                     + " deeply. Default: ${DEFAULT-VALUE}.")
     private int chains = 100;
 

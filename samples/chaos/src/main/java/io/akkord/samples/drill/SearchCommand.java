@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
         name = "search",
         description = {
             "Runs a search with early stopping that survives crashes.",
-            "A graph finds the best of many candidates and discards poor candidates early. Meanwhile,"
-                    + " all processes are repeatedly killed with SIGKILL and restarted.",
+            "A graph finds the best of many candidates and discards poor candidates early. During the run, all"
+                    + " processes are repeatedly killed with SIGKILL and restarted.",
             "The exit code is 0 only if an uninterrupted search has the same winner and no task with a"
                     + " durable result ran again."
         })

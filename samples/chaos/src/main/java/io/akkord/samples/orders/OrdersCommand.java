@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs order workflows through crashes and deployments.",
             "Each order is a saga with an approval and a child workflow, and some orders are cancelled."
-                    + " Meanwhile, processes are killed and changed code is deployed. The sample includes a"
+                    + " While the orders run, processes are killed and changed code is deployed. The sample includes a"
                     + " PostgreSQL server.",
             "The exit code is 0 only if an external ledger shows a single idempotency token for each"
                     + " step and every order has its expected outcome."

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
         name = "clicks",
         description = {
             "Checks that a stream counts each click exactly once.",
-            "The stream sums clicks on a local cluster whose processes are killed. The same program then"
-                    + " processes the same clicks from files."
+            "The stream sums clicks on a local cluster whose processes are killed. After the streaming run, the same"
+                    + " program processes the same clicks from files."
         })
 public final class ClicksCommand implements Callable<Integer> {
 
@@ -41,8 +41,8 @@ public final class ClicksCommand implements Callable<Integer> {
 
     @Option(
             names = "--kills",
-            description = "Sets the number of kills. The target rotates through all processes, a worker, the"
-                    + " coordinator and the broker. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of kills. Successive kills hit all processes at once, a worker, the"
+                    + " coordinator and the Kafka broker, in rotation. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
     @Option(names = "--rate", description = "Sets the number of clicks per second. Default: ${DEFAULT-VALUE}.")

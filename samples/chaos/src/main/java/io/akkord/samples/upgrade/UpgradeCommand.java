@@ -22,9 +22,9 @@ import picocli.CommandLine.Option;
         name = "upgrade",
         description = {
             "Tests a rolling upgrade and a rollback between two builds.",
-            "The command upgrades all nodes but one, rolls them back, and then upgrades all nodes."
-                    + " Meanwhile, a stream runs and clients of both builds submit graphs. The sample includes a"
-                    + " PostgreSQL server.",
+            "The command upgrades all nodes but one, rolls them back, and then upgrades all nodes. During the upgrades"
+                    + " and the rollback, a stream runs and clients of the old and the new build submit graphs. The"
+                    + " sample includes a PostgreSQL server.",
             "The exit code is 0 only if all results are correct, no recorded task ran again, the"
                     + " commands of both builds worked, and no node logged an unreadable message."
         })

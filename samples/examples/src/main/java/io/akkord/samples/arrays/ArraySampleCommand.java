@@ -31,7 +31,9 @@ abstract class ArraySampleCommand implements Callable<Integer> {
                     + " ${DEFAULT-VALUE}.")
     private int workers = 2;
 
-    @Option(names = "--kill", description = "Kills a worker when a third of the tasks have been recorded.")
+    @Option(
+            names = "--kill",
+            description = "Kills a worker when the journal has recorded a third of the tasks as completed.")
     private boolean kill;
 
     @Mixin

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
         name = "matmul",
         description = {
             "Multiplies two random matrices in chunks.",
-            "The result is checked against a direct multiplication in this JVM. Its digest is the same"
-                    + " for any number of workers, even if a worker is killed."
+            "The result is checked against a direct multiplication in this JVM. The digest of the matrix product is"
+                    + " the same for any number of workers, even if a worker is killed."
         })
 public final class MatmulCommand extends ArraySampleCommand {
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** A sample on a tall matrix as a command. */
 @Command(
         description = {
-            "Computes with a chunked matrix and checks the results.",
+            "Computes the SVD (svd) or statistics (stats) of a chunked matrix and checks the results.",
             "The digest of the results is the same for any number of workers, even if a worker is killed."
         })
 public final class RowsCommand extends ArraySampleCommand {

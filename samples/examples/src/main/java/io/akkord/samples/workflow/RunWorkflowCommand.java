@@ -54,7 +54,8 @@ public final class RunWorkflowCommand implements Callable<Integer> {
 
     @Option(
             names = "--file-scale",
-            description = "Multiplies result sizes by this factor instead. Default: the value of --scale.")
+            description = "Multiplies result sizes by this factor instead of by --scale. Default: the value of"
+                    + " --scale.")
     private @Nullable Double fileScale;
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")
@@ -68,8 +69,8 @@ public final class RunWorkflowCommand implements Callable<Integer> {
     @Option(
             names = "--work",
             paramLabel = "HOW",
-            description = "Selects how tasks spend their run time. With compute, the default, they keep a processor"
-                    + " busy. With sleep, they wait, which imitates a machine with enough processors.")
+            description = "Selects how tasks spend their run time. With compute, the default, tasks keep a processor"
+                    + " busy. With sleep, tasks only wait, which imitates a machine with enough processors.")
     private Work.Pace pace = Work.Pace.COMPUTE;
 
     @Option(names = "--hints", description = "Passes the run times and result sizes to the scheduler in advance.")

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
         name = "kubernetes",
         description = {
             "Scales the workers' Kubernetes deployment.",
-            "The command must run in a pod in the deployment's namespace. The Helm chart adds such a pod"
-                    + " when scaler.enabled is true."
+            "The command must run in a pod in the deployment's namespace. The Helm chart adds a pod that runs this"
+                    + " command when scaler.enabled is true."
         })
 public final class KubernetesCommand extends ScaleCommand {
 

@@ -26,7 +26,8 @@ import picocli.CommandLine;
 public final class WorkerCommand {
     /** What the help of such a kind says of its parameters. */
     public static final String OPTIONS =
-            "Passes these \"akkord node\" options to each worker, such as --slots 4. Write them after --.";
+            "Passes these \"akkord node\" options to each worker, such as --slots 4. Write the worker options after a"
+                    + " double dash (--).";
 
     private static final String SLOTS = "akkord.worker.slots";
     private static final String LEAVE_TIMEOUT = "akkord.worker.leave-timeout";

@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
         name = "console",
         description = {
             "Serves the web console.",
-            "The console shows graphs while they run and at any point in their history. With --cluster"
-                    + " it shows a running cluster, and otherwise it reads a journal that is not in use. Press"
-                    + " Ctrl-C to stop it."
+            "The console shows graphs while they run and at any point in their history. With --cluster, the console"
+                    + " shows a running cluster, and otherwise it reads a journal that is not in use. Press Ctrl-C to"
+                    + " stop the console."
         })
 final class ConsoleCommand implements Callable<Integer> {
 
@@ -49,8 +49,8 @@ final class ConsoleCommand implements Callable<Integer> {
 
     @Option(
             names = "--full-access",
-            description = "Lets anyone with the printed address also read values and logs, and act on graphs with this"
-                    + " command's permissions.")
+            description = "Lets anyone with the console's URL also read task values and logs, and act on graphs with"
+                    + " this command's permissions.")
     private boolean fullAccess;
 
     ConsoleCommand(CommandContext context) {

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
         name = "top",
         description = {
             "Shows the live activity of a cluster in the terminal.",
-            "The view lists unfinished graphs, the busiest nodes and running tasks. In a terminal it"
-                    + " refreshes until you press Ctrl-C, and otherwise it is printed once."
+            "The view lists unfinished graphs, the busiest nodes and running tasks. In a terminal, the view refreshes"
+                    + " until you press Ctrl-C, and otherwise it is printed once."
         })
 final class TopCommand implements Callable<Integer> {
 

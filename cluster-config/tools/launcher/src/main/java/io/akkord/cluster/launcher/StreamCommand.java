@@ -182,7 +182,7 @@ public final class StreamCommand implements Runnable {
             name = "rewind",
             description = {
                 "Reprocesses a stream from an earlier event time.",
-                "The stream discards its state and writes all results from that time onward again."
+                "The stream discards its state and writes all results again, starting at the event time in --to."
             })
     private static final class Rewind extends OnStream {
         @Option(

@@ -18,7 +18,7 @@ final class ImageOptions {
     @Option(
             names = "--preprocessing",
             paramLabel = "imagenet|plain",
-            description = "Select the preprocessing for an ONNX image model: imagenet crops and normalizes"
+            description = "Selects the preprocessing for an ONNX image model: imagenet crops and normalizes"
                     + " images, and plain stretches them and uses pixel values from 0 to 1."
                     + " The default is imagenet if the model accepts color images and outputs logits.")
     private @Nullable String preset;
@@ -27,7 +27,7 @@ final class ImageOptions {
             names = "--mean",
             split = ",",
             paramLabel = "NUMBER",
-            description = "Subtract this mean from the pixel values, which range from 0 to 1. Specify one number, or"
+            description = "Subtracts this mean from the pixel values, which range from 0 to 1. Specify one number, or"
                     + " one per channel. This option requires --std.")
     private List<Double> means = new ArrayList<>();
 
@@ -35,20 +35,20 @@ final class ImageOptions {
             names = "--std",
             split = ",",
             paramLabel = "NUMBER",
-            description = "Divide the pixel values by this standard deviation after subtracting --mean.")
+            description = "Divides the pixel values by this standard deviation after subtracting --mean.")
     private List<Double> deviations = new ArrayList<>();
 
     @Option(
             names = "--resize",
             paramLabel = "PIXELS",
-            description = "Resize the shorter side of each image to this length before cropping the center. A value of"
+            description = "Resizes the shorter side of each image to this length before cropping the center. A value of"
                     + " 0 stretches the entire image instead.")
     private @Nullable Integer resize;
 
     @Option(
             names = "--crop",
             paramLabel = "PIXELS",
-            description = "Set the side length of the square image that the network receives. The default is the"
+            description = "Sets the side length of the square image that the network receives. The default is the"
                     + " model's input size, or 224 if that size is dynamic.")
     private @Nullable Integer crop;
 

@@ -25,27 +25,27 @@ final class OnnxOptions {
     @Mixin
     private final ImageOptions images = new ImageOptions();
 
-    @Option(names = "--softmax", description = "Convert the logits that an ONNX model outputs to probabilities.")
+    @Option(names = "--softmax", description = "Converts the logits that an ONNX model outputs to probabilities.")
     private boolean softmax;
 
     @Option(
             names = "--classes",
             split = ",",
             paramLabel = "NAME",
-            description = "Name the classes of an ONNX or LightGBM model, in class index order.")
+            description = "Names the classes of an ONNX or LightGBM model, in class index order.")
     private List<String> classes = new ArrayList<>();
 
     @Option(
             names = "--classes-file",
             paramLabel = "FILE",
-            description = "Read the class names from a local file that has one name per line.")
+            description = "Reads the class names from a local file that has one name per line.")
     private @Nullable Path classesFile;
 
     @Option(
             names = "--features",
             split = ",",
             paramLabel = "COLUMN",
-            description = "List the input columns of an ONNX model in the model's order, with numeric columns before"
+            description = "Lists the input columns of an ONNX model in the model's order, with numeric columns before"
                     + " string columns.")
     private List<String> features = new ArrayList<>();
 

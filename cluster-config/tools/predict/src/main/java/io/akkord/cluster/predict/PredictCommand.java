@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "predict",
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
-            "Apply a saved model to a table, an array or images.",
+            "Applies a saved model to a table, an array or images.",
             "The result contains the input rows in their original order, with an added prediction"
                     + " column. Features are matched to columns by name. For example, run: akkord predict MODEL"
                     + " rows.csv"
@@ -49,26 +49,26 @@ final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "Specify the path or URL of a saved model's directory, an .onnx file, or a LightGBM text"
+            description = "Specifies the path or URL of a saved model's directory, an .onnx file, or a LightGBM text"
                     + " file.")
     private String place = "";
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "Specify the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an"
+            description = "Specifies the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an"
                     + " .npy file, an image, or a directory of images. To set reader options, pass"
                     + " read_csv('FILE', OPTION = VALUE).")
     private String file = "";
 
-    @Option(names = "--probabilities", description = "Add a column with the probability of each class.")
+    @Option(names = "--probabilities", description = "Adds a column with the probability of each class.")
     private boolean probabilities;
 
     @Option(
             names = "--keep",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Include only these input columns in the result. By default, all columns are included.")
+            description = "Includes only these input columns in the result. By default, all columns are included.")
     private List<String> kept = new ArrayList<>();
 
     PredictCommand(CommandContext context) {

@@ -17,24 +17,24 @@ public final class ResultOptions {
 
     private static final int SHOWN_ROWS = 100;
 
-    @Option(names = "--csv", description = "Print all rows as CSV, with a header row.")
+    @Option(names = "--csv", description = "Prints all rows as CSV, with a header row.")
     private boolean csv;
 
     @Option(
             names = "--rows",
             paramLabel = "N",
-            description = "Show at most N rows in table output. The default is " + SHOWN_ROWS
+            description = "Shows at most N rows in table output. The default is " + SHOWN_ROWS
                     + ". CSV and JSON output always includes all rows.")
     private @Nullable Integer rows;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the result atomically to a file or URL. The extension selects the format: .parquet,"
+            description = "Writes the result atomically to a file or URL. The extension selects the format: .parquet,"
                     + " .csv, .tsv, .json or .jsonl. Append .gz, .zst, .bz2 or .xz to compress a text format.")
     private @Nullable String out;
 
-    @Option(names = "--overwrite", description = "Replace the output file if it already exists.")
+    @Option(names = "--overwrite", description = "Replaces the output file if it already exists.")
     private boolean overwrite;
 
     public ResultWriter writer(Terminal terminal, boolean json) {

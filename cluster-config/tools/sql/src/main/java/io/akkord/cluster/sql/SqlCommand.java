@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
         name = "sql",
         resourceBundle = "io.akkord.cluster.sql.options",
         description = {
-            "Run SQL on files: akkord sql \"select city, sum(price) from 'sales/*.csv' group by city\"",
-            "Without SQL or --file, the command reads statements from standard input, or opens an"
+            "Runs SQL on files.",
+            "For example, run: akkord sql \"select city, sum(price) from 'sales/*.csv' group by city\"",
+            "Without an SQL argument or --file, the command reads statements from standard input, or opens an"
                     + " interactive prompt on a terminal."
         })
 final class SqlCommand implements Callable<Integer> {
@@ -41,19 +42,19 @@ final class SqlCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "SQL",
-            description = "Run this query, or several statements separated by semicolons.")
+            description = "Runs this query, or several statements separated by semicolons.")
     private @Nullable String sql;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Run the SQL statements in this file.")
+            description = "Runs the SQL statements in this file.")
     private @Nullable Path file;
 
     @Option(
             names = "--value",
             paramLabel = "TEXT",
-            description = "Bind a value to the placeholder {0}. Repeat the option for {1}, {2} and so on. Values are"
+            description = "Binds a value to the placeholder {0}. Repeat the option for {1}, {2} and so on. Values are"
                     + " never interpreted as SQL.")
     private List<String> values = new ArrayList<>();
 

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         description = {
             "Tests whether damage to a journal is detected.",
             "The command injects one fault into each of many journals and then reads them.",
-            "The exit code is 0 only if every history is intact, is a prefix with all acknowledged"
-                    + " events, or is reported as damaged at a known position."
+            "The exit code is 0 only if each graph's event history is intact, lacks only unacknowledged events at its"
+                    + " end, or is reported as damaged at a known position."
         })
 final class JournalLabCommand implements Callable<Integer> {
 

@@ -34,9 +34,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bag",
         description = {
-            "Measures a word count on a bag.",
-            "Words are counted both with frequencies and with reduceByKey. The report shows the median"
-                    + " time to read the text and find its five most frequent words.",
+            "Measures a word count on a bag (a distributed collection).",
+            "Words are counted in two ways, with the bag methods frequencies() and reduceByKey(). The report shows the"
+                    + " median time to read the text and find its five most frequent words.",
             "The exit code is 0 only if all results are correct."
         })
 public final class BagBenchCommand implements Callable<Integer> {

@@ -19,9 +19,9 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = {
             "Measures a cluster of many real workers on this machine.",
-            "The workers have one slot each and share a few JVMs. They join, run a merge and a shuffle,"
-                    + " and then stay idle. The command fails if a result is wrong or a live worker is declared"
-                    + " lost."
+            "The workers each run one task at a time and share a few JVMs. The workers join the cluster, run a merge"
+                    + " graph and a shuffle graph, and then stay idle. The command fails if a result is wrong or a"
+                    + " live worker is declared lost."
         })
 public final class ClusterBenchCommand implements Callable<Integer> {
 
@@ -38,8 +38,8 @@ public final class ClusterBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--idle-seconds",
-            description = "Sets the length of the idle period, in seconds. Only its second half is measured. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Sets the length of the idle period, in seconds. Only the second half of the idle period is"
+                    + " measured. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds = 60;
 
     @Mixin

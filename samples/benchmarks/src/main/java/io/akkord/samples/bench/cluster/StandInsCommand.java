@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
         name = "stand-ins",
         description = {
             "Measures a coordinator with thousands of simulated workers.",
-            "The coordinator and its journal are real. The simulated workers renew their leases and"
-                    + " acknowledge each task of one large graph after its run time. The report shows the"
-                    + " utilization of their slots."
+            "The coordinator and its journal are real. The simulated workers send heartbeats and report each task of"
+                    + " one large graph as completed when its run time has passed. The report shows how much of the"
+                    + " simulated workers' capacity was used."
         })
 public final class StandInsCommand implements Callable<Integer> {
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         description = {
             "Compares Akkord with Dask on the same graphs.",
-            "The systems run alternately with the same number of processes, and a ratio above 1 means"
+            "Akkord and Dask run alternately with the same number of processes, and a ratio above 1 means"
                     + " that Akkord performs better. Akkord runs without a journal, because Dask has none.",
             "The README in the directory of the Dask scripts lists what to install."
         })
@@ -53,14 +53,14 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             description = "Selects cases from merge, tree, stencil, latency, metg and images. By default all cases run"
-                    + " except metg, which takes minutes, and images, which needs the input data of the scripts.")
+                    + " except metg, which takes minutes, and images, which needs the input data of the Dask scripts.")
     private List<String> only = new ArrayList<>(List.of("merge", "tree", "stencil", "latency"));
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "${env:PEERS_DATA}",
-            description = "Specifies the directory with the input data of the scripts. Default: PEERS_DATA, or the"
+            description = "Specifies the directory with the input data of the Dask scripts. Default: PEERS_DATA, or the"
                     + " subdirectory data of --peers.")
     private @Nullable Path data;
 

@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "exchange",
         description = {
-            "Compares the cost of a narrow and a wide shuffle.",
-            "The same rows are shuffled as a bag and as a table. The time of an equal number of tasks"
-                    + " that shuffle nothing is subtracted from each median.",
+            "Compares shuffles among few (narrow) and many (wide) tasks.",
+            "The same rows are shuffled with the bag API and with the table API. From each shuffle's median time, the"
+                    + " benchmark subtracts the time that the same number of tasks take without shuffling any data.",
             "The field costRatio divides the processor time of the wide shuffle by that of the narrow"
                     + " shuffle, and wallRatio compares elapsed time.",
             "The exit code is 0 only if all results are correct."

@@ -34,10 +34,10 @@ import picocli.CommandLine.Option;
         name = "guard",
         description = {
             "Checks this build for performance regressions.",
-            "A few graphs run in this JVM, alternating with a calibration loop. Their speeds relative to"
-                    + " the loop are compared with recorded ratios, so no absolute times from other machines or"
-                    + " days are needed.",
-            "With --against, the command instead runs benchmarks of two builds in pairs, which suits a"
+            "A few graphs run in this JVM, alternating with a calibration loop. The speeds of the graphs relative to"
+                    + " the calibration loop are compared with recorded ratios, so no absolute times from other"
+                    + " machines or days are needed.",
+            "With --against, the command compares two builds by running their benchmarks in pairs, which suits a"
                     + " noisy machine.",
             "The exit code is 1 if the runtime is slower than --allow permits."
         })
@@ -49,8 +49,8 @@ public final class GuardCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow",
-            description = "Sets the lowest acceptable fraction of a recorded ratio, or of the other build's speed,"
-                    + " from 0 to 1. Default: 0.5, or 0.95 with --against.")
+            description = "Sets the lowest acceptable speed as a fraction, from 0 to 1, of the recorded baseline or of"
+                    + " the speed of the build in --against. Default: 0.5, or 0.95 with --against.")
     private @Nullable Double allow;
 
     @Option(

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "Measures the training time and accuracy of models.",
             "The cases cover numeric features, categorical features, text and rare events. The report"
                     + " shows the median time from stored rows to a model, and the mean accuracy on held-out rows."
-                    + " The runs cycle through five seeds and splits."
+                    + " The runs cycle through five random seeds and train/test splits."
         })
 public final class LearnBenchCommand implements Callable<Integer> {
 
@@ -58,8 +58,9 @@ public final class LearnBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--rows",
-            description = "Sets the number of training rows. The categorical cases use twice as many, while the text"
-                    + " cases, the deep forest and the SVM use a fifth. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of training rows. The categorical cases use twice the specified number of"
+                    + " rows, while the text cases, the deep forest and the SVM use a fifth of that number. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int rows = 100_000;
 
     @Mixin

@@ -36,8 +36,9 @@ import picocli.CommandLine.Option;
         name = "network",
         description = {
             "Measures a training step of a convolutional network.",
-            "The step runs unsharded on one worker process, and in two shards on one and on two workers."
-                    + " A sharded step with almost no computation shows the overhead. All times are medians."
+            "The training step runs in three ways: unsharded on one worker process, in two shards on one worker, and"
+                    + " in two shards on two workers. A sharded step with almost no computation shows the runtime's"
+                    + " overhead per training step. All times are medians."
         })
 public final class StepBenchCommand implements Callable<Integer> {
     private static final Layout IMAGES = Layout.ofShape(3, 16, 16);

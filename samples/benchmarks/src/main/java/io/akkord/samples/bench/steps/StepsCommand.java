@@ -31,9 +31,9 @@ import picocli.CommandLine.Option;
         name = "steps",
         description = {
             "Compares the latency of durable steps with DBOS.",
-            "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL"
-                    + " server. The cases are a named graph with one effect and a workflow with many sequential"
-                    + " effects.",
+            "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL server. The cases"
+                    + " are a named graph with one step (a task with a side effect) and a workflow with many"
+                    + " sequential steps.",
             "Each system runs in its own JVM, and Maven downloads DBOS. The benchmark takes about ten" + " minutes."
         })
 public final class StepsCommand implements Callable<Integer> {
@@ -42,13 +42,13 @@ public final class StepsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--steps", description = "Sets the number of effects in each workflow. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--steps", description = "Sets the number of steps in each workflow. Default: ${DEFAULT-VALUE}.")
     private int steps = 1000;
 
     @Option(
             names = "--rounds",
-            description = "Sets the number of rounds in each measurement. A round runs either single effects for one"
-                    + " second, or one workflow. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the number of rounds in each measurement. A round runs either single-step graphs for"
+                    + " one second, or one multi-step workflow. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
     @Option(
@@ -80,7 +80,7 @@ public final class StepsCommand implements Callable<Integer> {
     @Option(
             names = "--java-option",
             paramLabel = "OPTION",
-            description = "Passes an option to all three JVMs. This option can be repeated.")
+            description = "Passes an option to the JVM of each measured system. This option can be repeated.")
     private List<String> javaOptions = new ArrayList<>();
 
     @Option(

@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
         name = "taskbench",
         description = {
             "Measures graphs in the style of Task Bench.",
-            "The graphs run in this JVM or on worker processes, and every task checks its inputs. Time"
-                    + " is measured from submission, including compilation, until the client has the result.",
-            "With --metg, the benchmark finds the minimum effective task granularity: the task duration"
-                    + " at which the machine reaches half of its peak performance. This duration is the wall time"
+            "The graphs run in this JVM or on worker processes, and every task checks its inputs. Time is measured"
+                    + " from submission, including the compilation of the graph, until the client has the result.",
+            "With --metg, the benchmark finds the minimum effective task granularity: the task duration at which the"
+                    + " machine reaches half of its peak performance. The task duration is calculated as the wall time"
                     + " multiplied by the number of cores, divided by the number of tasks."
         })
 public final class TaskBenchCommand implements Callable<Integer> {

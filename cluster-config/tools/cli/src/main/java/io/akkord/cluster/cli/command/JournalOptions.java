@@ -45,8 +45,8 @@ public final class JournalOptions {
     @Option(
             names = "--directory",
             paramLabel = "DIR",
-            description = "Uses the journal in this coordinator directory. Default: .akkord, or the directory below"
-                    + " .akkord/runs that contains GRAPH.")
+            description = "Uses the journal in this coordinator directory. Default: .akkord or, if you specify a"
+                    + " graph, the directory below .akkord/runs that contains it.")
     private @Nullable Path directory;
 
     @Option(

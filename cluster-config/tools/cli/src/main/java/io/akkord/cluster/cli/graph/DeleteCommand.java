@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         description = {
             "Deletes a finished graph and its results.",
-            "The command also deletes published and scattered values. To delete a graph that is still"
-                    + " running, cancel the graph first."
+            "The command can also delete a value that a program stored in the cluster with publish or scatter. To"
+                    + " delete a graph that is still running, cancel the graph first."
         })
 public final class DeleteCommand implements Callable<Integer> {
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Explains the run time of a graph or the scheduling of a task.",
             "For a graph, the command shows the critical path, the time per operation, the idle time of"
                     + " slots and the bytes transferred.",
-            "For a task, the command shows the candidate workers with their scores, what the task waited"
+            "For a task, the command shows how the scheduler scored the workers that could run it, what the task waited"
                     + " for, and its attempts.",
             "The command reads the journal directly, or asks the coordinator if the journal is in use."
         })

@@ -21,9 +21,10 @@ import picocli.CommandLine.Option;
         name = "resume",
         description = {
             "Resumes paused, failed or blocked graphs.",
-            "By default, the command resumes paused graphs. Its options resume graphs that have failed,"
-                    + " whose code has changed, or whose replay has diverged from the journal.",
-            "After any other interruption, such as a crash, a graph resumes automatically."
+            "By default, the command resumes paused graphs. With options, the command resumes graphs that have failed,"
+                    + " whose code has changed, or whose replay has diverged by making a different call than the"
+                    + " journal recorded.",
+            "A graph that was merely interrupted, for example by a crash, resumes automatically."
         })
 public final class ResumeCommand implements Callable<Integer> {
 
@@ -35,15 +36,16 @@ public final class ResumeCommand implements Callable<Integer> {
     @Option(
             names = "--accept-changed",
             description = {
-                "Runs the remaining tasks with the code that the workers have now. The journal records who"
-                        + " accepted the change.",
+                "Runs the remaining tasks with the code that the workers have now. The journal records who accepted"
+                        + " the changed code.",
                 "Results that the old code has already recorded stay unchanged."
             })
     private boolean acceptChanged;
 
     @Option(
             names = "--failed",
-            description = "Runs the failed tasks of a failed graph again, with the same effect tokens.")
+            description = "Runs the failed tasks of a failed graph again, with the same effect tokens (idempotency"
+                    + " keys).")
     private boolean failed;
 
     @ArgGroup
@@ -55,14 +57,16 @@ public final class ResumeCommand implements Callable<Integer> {
         @Option(
                 names = "--same-call",
                 description =
-                        "Resolves a diverged replay by treating the new call in the graph's status as the recorded"
-                                + " call. The new call returns the recorded result and does not run.")
+                        "Resumes a replayed workflow that made a different call than the journal recorded, by treating"
+                                + " the two calls as the same. The new call, which the graph's status shows, returns"
+                                + " the recorded result and does not run.")
         private boolean sameCall;
 
         @Option(
                 names = "--abandon-call",
-                description = "Resolves a diverged replay by abandoning the recorded call in the graph's status. The"
-                        + " effect of the recorded call is not undone, and the new call runs.")
+                description = "Resumes a replayed workflow that made a different call than the journal recorded, by"
+                        + " abandoning the recorded call, which the graph's status shows. The side effect of the"
+                        + " abandoned call is not undone, and the workflow's new call runs.")
         private boolean abandonCall;
 
         GraphHandle.Resolution resolution() {

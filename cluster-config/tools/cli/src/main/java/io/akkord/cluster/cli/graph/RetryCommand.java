@@ -10,8 +10,8 @@ import picocli.CommandLine.Mixin;
         name = "retry",
         description = {
             "Retries failed tasks immediately.",
-            "In a failed graph, the failed tasks run again. In a retrying graph, the next attempts start"
-                    + " without waiting for the backoff."
+            "In a failed graph, the failed tasks run again. Tasks that are waiting for an automatic retry start"
+                    + " without waiting for the rest of their backoff."
         })
 public final class RetryCommand implements Callable<Integer> {
     private final CommandContext context;

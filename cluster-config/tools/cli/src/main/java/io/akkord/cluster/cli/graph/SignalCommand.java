@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
         name = "signal",
         description = {
             "Sends a signal to graphs that are waiting for it.",
-            "A worker converts the value to the expected type, so the command does not need the" + " program's classes."
+            "A worker converts the signal's value to the type that the graph expects, so the command does not need the"
+                    + " program's classes."
         })
 public final class SignalCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -34,9 +35,8 @@ public final class SignalCommand implements Callable<Integer> {
     @Option(
             names = "--type",
             paramLabel = "CLASS",
-            description = "Sets the class of the value, such as java.lang.String. With this option, graphs that are"
-                    + " not yet waiting for the signal receive it too. Default: the type that the graph is waiting"
-                    + " for.")
+            description = "Sets the class of the value, such as java.lang.String. With --type, graphs that are not yet"
+                    + " waiting for the signal receive it too. Default: the type that the graph is waiting for.")
     private @Nullable String type;
 
     @Option(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Shows the current state of a graph.",
             "The output lists the tasks that are running, waiting or being retried. For a hyperparameter"
-                    + " search, it also ranks the candidates."
+                    + " search, the output also ranks the candidates."
         })
 public final class StatusCommand implements Callable<Integer> {
 

@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a program from a jar against a cluster.",
             "The main method runs in this command's JVM, where Akkord.connect() connects to the selected" + " cluster.",
-            "The jars are sent to workers that do not have them, provided that akkord.allow-code permits"
-                    + " sent code."
+            "The jars are sent to workers that do not have them, provided that akkord.allow-code lets them accept code"
+                    + " from clients."
         })
 public final class SubmitCommand implements Callable<Integer> {
 
@@ -58,7 +58,8 @@ public final class SubmitCommand implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = "ARG",
-            description = "Passes these arguments to the main method. Write them after --.")
+            description = "Passes these arguments to the main method. Write the program's arguments after a double"
+                    + " dash (--).")
     private List<String> arguments = new ArrayList<>();
 
     @Option(
@@ -76,8 +77,8 @@ public final class SubmitCommand implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            description = "Waits for the submitted graphs after the main method returns. The exit code reports their"
-                    + " outcome.")
+            description = "Waits for the submitted graphs after the main method returns. The exit code reports the"
+                    + " outcome of the submitted graphs.")
     private boolean wait;
 
     public SubmitCommand(CommandContext context) {

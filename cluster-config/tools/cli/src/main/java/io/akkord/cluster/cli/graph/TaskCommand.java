@@ -62,7 +62,8 @@ public abstract class TaskCommand implements Callable<Integer> {
             name = "logs",
             description = {
                 "Shows the recent output of a graph's tasks.",
-                "The output includes the exceptions of failed attempts. Workers keep these lines in memory" + " only."
+                "The output includes the exceptions of failed attempts. Workers keep the output of tasks in memory"
+                        + " only."
             })
     public static final class Logs extends TaskCommand {
         private static final DateTimeFormatter TIME =

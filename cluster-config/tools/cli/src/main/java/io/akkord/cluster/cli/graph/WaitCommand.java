@@ -35,7 +35,8 @@ public final class WaitCommand implements Callable<Integer> {
             defaultValue = "365d",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "Stops waiting after this time, such as 90s or 1h30m. The graph keeps running. Default: 365d.")
+                    "Stops waiting after this time, such as 90s or 1h30m. The graph keeps running if the wait times"
+                            + " out. Default: 365d.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description = {
             "Compares two runs.",
-            "The command compares results, task states, the time per operation and the placement of"
-                    + " tasks. It reads journals that no process has open.",
+            "The command compares results, task states, the time per operation and the workers on which tasks ran. The"
+                    + " command can read only journals that no process has open.",
             "The exit code is 0 if both runs produced the same results, and 1 otherwise."
         })
 public final class DiffCommand implements Callable<Integer> {
@@ -139,8 +139,8 @@ public final class DiffCommand implements Callable<Integer> {
         context.terminal()
                 .say(String.format(
                         Locale.ROOT,
-                        "%s of %,d tasks that both have; %,d ran on another worker; %,d ms and %,d ms from the first event"
-                                + " to the last",
+                        "%s of %,d tasks that both have; %,d ran on another worker; %,d ms and %,d ms from the first"
+                                + " event to the last",
                         difference.isSame()
                                 ? "The same results"
                                 : difference.tasks().size() + " tasks differ, the first is "

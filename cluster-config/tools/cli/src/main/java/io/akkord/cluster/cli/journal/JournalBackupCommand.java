@@ -45,7 +45,7 @@ final class JournalBackupCommand implements Callable<Integer> {
     @Option(
             names = "--journal-only",
             description = "Omits the stored results, for example because they are in a bucket that you retain"
-                    + " separately. Sent code and streams are still copied.")
+                    + " separately. The backup still includes streams and the code that programs have sent.")
     private boolean journalOnly;
 
     JournalBackupCommand(CommandContext context) {

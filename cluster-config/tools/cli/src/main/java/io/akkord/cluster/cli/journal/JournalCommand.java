@@ -13,9 +13,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Inspects, backs up and maintains the journal.",
             "The journal is the log in which coordinators record the events of every graph.",
-            "The subcommands list, show, prune and backup can work through a running coordinator"
-                    + " (--cluster). Otherwise, a journal directory must not be open in another process. A journal"
-                    + " in PostgreSQL can be read at any time."
+            "The subcommands list, show, prune and backup can work through a running coordinator (--cluster). A"
+                    + " subcommand that opens a journal directory itself requires that no other process has the"
+                    + " directory open. A journal in PostgreSQL can be read at any time."
         })
 public final class JournalCommand implements Runnable {
 

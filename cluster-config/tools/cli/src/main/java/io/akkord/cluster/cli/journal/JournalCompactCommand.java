@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
         name = "compact",
         description = {
             "Rewrites the journal to reclaim disk space.",
-            "Compaction removes ids without events, superseded snapshots, results of deleted graphs and"
-                    + " superseded catalog entries. It deletes no event of a graph."
+            "Compaction removes graph ids without events, superseded snapshots, results of deleted graphs and"
+                    + " superseded entries in the cluster's list of graphs. Compaction deletes no event of a graph."
         })
 final class JournalCompactCommand implements Callable<Integer> {
 

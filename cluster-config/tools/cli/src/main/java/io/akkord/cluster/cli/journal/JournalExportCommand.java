@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Exports a graph to a file.",
-            "The file contains the graph's events, stored results, sent code and stream state, and is"
+            "The file contains the graph's events, stored results, uploaded program code and stream state, and is"
                     + " protected by checksums."
         })
 final class JournalExportCommand implements Callable<Integer> {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "prune",
         description = {
             "Deletes finished graphs from the journal.",
-            "The results, snapshots and high-water marks of these graphs are deleted too, so preview the"
+            "Pruning a graph also deletes its results, its snapshots and the record of its last commit, so preview the"
                     + " selection with --dry-run.",
             "Unfinished and damaged graphs are kept. The names of deleted graphs stay reserved for the"
                     + " period in akkord.journal.keep-named-for."

@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restores a backup into an empty journal.",
-            "Select the journal with --directory, or with --conf for a database. Stop all nodes first.",
-            "Stored results, sent code and the state of streams are copied to akkord.storage.checkpoints."
+            "Select the journal with --directory, or with --conf for a database. Stop all nodes before you restore a"
+                    + " backup.",
+            "The backup's stored results, program code and stream state are copied to akkord.storage.checkpoints."
         })
 final class JournalRestoreCommand implements Callable<Integer> {
 

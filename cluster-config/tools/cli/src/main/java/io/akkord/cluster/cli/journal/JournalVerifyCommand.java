@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Checks a journal or a backup for damage.",
-            "The command checks histories, journal files, snapshots, stored results, sent code and"
-                    + " stream state, and reports where each problem is. It changes nothing.",
+            "The command checks event histories, journal files, snapshots, stored results, code that programs have"
+                    + " sent and stream state, and reports where each problem is. The command changes nothing.",
             "The exit code is 0 if all acknowledged data is intact, and 7 if any data is damaged."
         })
 final class JournalVerifyCommand implements Callable<Integer> {

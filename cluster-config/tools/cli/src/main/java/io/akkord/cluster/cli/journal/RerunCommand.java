@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
             "The task runs with its original inputs, on the main thread of this JVM. The command does"
                     + " not change the journal, which no other process may have open.",
             "To use breakpoints, set"
-                    + " JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005 and attach a debugger.",
+                    + " JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005"
+                    + " and attach a debugger.",
             "The exit code is 0 if the task succeeds and agrees with any recorded result, and 1" + " otherwise."
         })
 public final class RerunCommand implements Callable<Integer> {
@@ -49,7 +50,7 @@ public final class RerunCommand implements Callable<Integer> {
             names = "--local",
             required = true,
             arity = "0",
-            description = "Runs the task in this JVM. This is the only mode, but the option is required.")
+            description = "Runs the task in this JVM, which is the only supported mode.")
     @SuppressWarnings("UnusedVariable") // only that it is given counts
     private boolean local;
 
@@ -57,7 +58,7 @@ public final class RerunCommand implements Callable<Integer> {
             names = "--classpath",
             split = "[:;]",
             paramLabel = "JAR",
-            description = "Loads your operations from these jars.")
+            description = "Loads the code of your tasks from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     public RerunCommand(CommandContext context) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = {
             "Creates or renews TLS certificates.",
             "By default, the command creates a private certificate authority (CA) and a node certificate"
-                    + " as PEM files. Pass their directory to other commands with --certs."
+                    + " as PEM files. Pass the certificate directory to other commands with --certs."
         })
 public final class CertsCommand implements Callable<Integer> {
 
@@ -58,7 +58,7 @@ public final class CertsCommand implements Callable<Integer> {
     @Option(
             names = "--renew",
             description = "Replaces the certificate in --out with a new certificate for the same names. Running nodes"
-                    + " load it without a restart.")
+                    + " load the renewed certificate without a restart.")
     private boolean renew;
 
     public CertsCommand(CommandContext context) {

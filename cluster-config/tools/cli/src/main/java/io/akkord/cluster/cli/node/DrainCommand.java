@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "drain",
         description = {
             "Removes a node from the cluster gracefully.",
-            "A worker receives no new tasks, finishes its running tasks and hands its results to other"
-                    + " workers. A coordinator hands its graphs to another coordinator.",
+            "A draining worker receives no new tasks, finishes its running tasks and hands its results to other"
+                    + " workers. A draining coordinator hands its graphs to another coordinator.",
             "The command waits until the node has left, and the node's process then exits."
         })
 public final class DrainCommand implements Callable<Integer> {
@@ -55,7 +55,7 @@ public final class DrainCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             defaultValue = "90s",
             showDefaultValue = Visibility.ALWAYS,
-            description = "Stops waiting after this time. The node still leaves the cluster.")
+            description = "Stops waiting after this time. The node leaves the cluster even if the wait times out.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 

@@ -72,7 +72,7 @@ public final class NodeOptions {
             names = "--classpath",
             split = "[:;]",
             paramLabel = "JAR",
-            description = "Loads your operations from these jars.")
+            description = "Loads the code of your tasks from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     @Option(
@@ -87,8 +87,8 @@ public final class NodeOptions {
             names = "--allow-files",
             split = ",",
             paramLabel = "FOLDER|URL",
-            description = "Allows tables and bags to read and write below these directories or URLs, where * allows"
-                    + " every location. Default: no location.")
+            description = "Allows the table and bag APIs to read and write below these directories or URLs, where *"
+                    + " allows every location. Default: no location.")
     private List<String> allowFiles = new ArrayList<>();
 
     @Option(

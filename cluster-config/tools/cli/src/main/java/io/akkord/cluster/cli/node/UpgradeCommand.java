@@ -15,9 +15,9 @@ import picocli.CommandLine.Mixin;
         name = "upgrade",
         description = {
             "Raises the cluster version to finish a rolling upgrade.",
-            "Run this command after all nodes have been upgraded to this release. It enables the new"
-                    + " storage formats and messages, so the cluster can no longer be rolled back to an older"
-                    + " release."
+            "Run this command after all nodes have been upgraded to this release. The command enables the new"
+                    + " release's storage formats and messages, so the cluster can no longer be rolled back to an"
+                    + " older release."
         })
 public final class UpgradeCommand implements Callable<Integer> {
 

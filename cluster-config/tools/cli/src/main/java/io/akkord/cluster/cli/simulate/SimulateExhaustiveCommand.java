@@ -26,7 +26,7 @@ final class SimulateExhaustiveCommand implements Callable<Integer> {
 
     @Option(
             names = "--json",
-            description = "Prints one JSON object per line for each violation, followed by the totals.")
+            description = "Prints one JSON object per line for each invariant violation, followed by the totals.")
     private boolean json;
 
     SimulateExhaustiveCommand(CommandContext context) {

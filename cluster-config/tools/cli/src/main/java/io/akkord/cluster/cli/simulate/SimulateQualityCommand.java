@@ -27,12 +27,12 @@ import picocli.CommandLine.Option;
         name = "quality",
         description = {
             "Compares scheduling policies on simulated clusters.",
-            "The command runs graphs with every sharding strategy and ordering. It compares each"
-                    + " makespan (total run time) with the lower bound and with list schedules that have complete"
-                    + " knowledge in advance.",
-            "In the mode \"known\", run times are known and results have no size. In \"unknown\", run"
-                    + " times are learned during the run. In \"files\", results have their recorded sizes and are"
-                    + " transferred at 1 Gbit/s."
+            "The command runs graphs with every policy for assigning tasks to workers and for ordering ready tasks."
+                    + " Each makespan (total run time) is compared with its theoretical lower bound and with list"
+                    + " scheduling that has complete knowledge in advance.",
+            "In the mode \"known\", the scheduler knows each task's run time in advance, and results have no size. In"
+                    + " the mode \"unknown\", the scheduler learns how long tasks take while the graph runs. In the"
+                    + " mode \"files\", task results have their recorded sizes and are transferred at 1 Gbit/s."
         })
 final class SimulateQualityCommand implements Callable<Integer> {
 
@@ -66,13 +66,14 @@ final class SimulateQualityCommand implements Callable<Integer> {
     @Option(
             names = "--strategy",
             split = ",",
-            description = "Lists the sharding strategies to compare, such as locality. Default: all.")
+            description = "Lists the strategies to compare for assigning tasks to workers, such as locality. Default:"
+                    + " all.")
     private List<String> strategies = new ArrayList<>();
 
     @Option(
             names = "--ordering",
             split = ",",
-            description = "Lists the orderings to compare, such as critical-path. Default: all.")
+            description = "Lists the task orderings to compare, such as critical-path. Default: all.")
     private List<String> orderings = new ArrayList<>();
 
     @Option(

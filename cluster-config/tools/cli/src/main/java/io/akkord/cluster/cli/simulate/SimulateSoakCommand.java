@@ -40,7 +40,7 @@ final class SimulateSoakCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Runs only this seed, for example to reproduce a violation.")
+            description = "Runs only this seed, for example to reproduce an invariant violation.")
     private Long only;
 
     @Option(
@@ -54,7 +54,7 @@ final class SimulateSoakCommand implements Callable<Integer> {
 
     @Option(
             names = "--json",
-            description = "Prints one JSON object per line for each violation, followed by the totals.")
+            description = "Prints one JSON object per line for each invariant violation, followed by the totals.")
     private boolean json;
 
     @SuppressWarnings("NullAway.Init") // set by picocli
