@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.core.name.UserNames;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.GraphReports;
@@ -20,6 +19,7 @@ import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.link.TickPace;
+import io.akkord.core.name.UserNames;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Decision;
@@ -423,12 +423,18 @@ final class SupervisorShell {
             workers.graphEnded();
             entry.ended(decision.events());
             GraphStatus status = scheduler.status(id);
-boolean failed = status.state() == GraphStatus.State.FAILED;
-errands.end(failed && !id.isTransient());
-// A named graph often has no client that waits for it and would see the exception.
-if (failed && UserNames.is(id, 0) && decision.events().stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
-context.getLog().warn("graph {} has failed: {}", id, status.message().orElse("").replaceAll("\\p{Cntrl}", " "));
-}
+            boolean failed = status.state() == GraphStatus.State.FAILED;
+            errands.end(failed && !id.isTransient());
+            // A named graph often has no client that waits for it and would see the exception.
+            if (failed
+                    && UserNames.is(id, 0)
+                    && decision.events().stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
+                context.getLog()
+                        .warn(
+                                "graph {} has failed: {}",
+                                id,
+                                status.message().orElse("").replaceAll("\\p{Cntrl}", " "));
+            }
         }
         requests.recorded(news);
         hasHandedOver = scheduler.interventions().handsOver();

@@ -130,7 +130,7 @@ class PrunedNamesTest {
         assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
         assertThat(session().compute("begun-now", present)).isEqualTo(9);
         assertThatThrownBy(() -> session().compute("begun-before", present.map(Ops::square)))
-                .hasMessageContaining("taken");
+                .hasMessageContaining("already used");
     }
 
     @Test

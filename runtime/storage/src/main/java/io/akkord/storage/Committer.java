@@ -23,7 +23,9 @@ interface Committer {
 
     static IOException taken(Location target) {
         return new FileAlreadyExistsException(
-                target.toString(), null, "exists already; write to another directory, or enable overwriting, as with overwrite()");
+                target.toString(),
+                null,
+                "exists already; write to another directory, or enable overwriting, as with overwrite()");
     }
 
     static IOException lost(Location target, Part part) {

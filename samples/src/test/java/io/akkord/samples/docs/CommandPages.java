@@ -18,8 +18,12 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandPages {
 
     private static final Set<String> SAMPLES = Set.of("demo", "run", "run-workflow", "bench", "chaos");
-    private static final Pattern CODE_OR_MARKUP = Pattern.compile(
-            "(`[^`]*`)|(?<![\\w-])(--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*)+(?!\\.?[\\w*]))|[*<|\\[\\\\]");
+    /** An option, a setting or an environment variable, with the value that is assigned to it. */
+    private static final String CODE =
+            "(?<![\\w-])(?:--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*+)++(?!\\.?[\\w*])|[A-Z]+_[A-Z_]+)"
+                    + "(?:=[^\\s|]*[\\w*]| \\d+(?![\\w.,]\\d)\\b)?";
+
+    private static final Pattern CODE_OR_MARKUP = Pattern.compile("(`[^`]*`)|(" + CODE + ")|[*<|\\[\\\\]");
 
     private static final String NOTICE =
             "<!-- Generated from the help texts by CommandPagesTest. CONTRIBUTING.md explains how to update it. -->\n";
@@ -120,7 +124,7 @@ final class CommandPages {
                 : label(argument);
         boolean isRequired = argument.isOption() && argument.required() && argument.group() == null;
         return row(
-                "`" + name.replace("|", "` or `") + "`",
+                "`" + name.replace("|", "/") + "`",
                 prose(String.join(" ", argument.description())) + (isRequired ? " This option is required." : ""));
     }
 

@@ -28,7 +28,8 @@ public final class ReverseConnectionCheck {
                 .thenApply(answer -> Check.WAY_BACK.ok(at + " reaches " + own))
                 .exceptionally(silence -> Check.WAY_BACK.failed(at + " accepts this program, but its answer has not"
                         + " reached " + own + " in " + Units.show(patience)
-                        + ". Unless the coordinator is just starting or busy," + " open that port for it in the firewall (akkord.port-range fixes the ports), or give an"
+                        + ". Unless the coordinator is just starting or busy,"
+                        + " open that port for it in the firewall (akkord.port-range fixes the ports), or give an"
                         + " address that it reaches by --host or akkord.host"
                         + (visit.wasGreeted()
                                 ? ""

@@ -193,7 +193,9 @@ class UnfinishedGraphsTest {
         } finally {
             root.detachAppender(notices);
         }
-        assertThat(notices.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains("For input string")))
+        assertThat(notices.list.stream()
+                        .map(ILoggingEvent::getFormattedMessage)
+                        .filter(line -> line.contains("For input string")))
                 .singleElement()
                 .asString()
                 .contains("graph refund has failed", "\"te n\"");

@@ -125,6 +125,7 @@ public abstract sealed class TableActions permits Table {
      *
      * <pre>{@code
      * record Sale(String city, double price) {}
+     *
      * List<Sale> sales = Tables.in(akkord).csv("sales.csv").toList(Sale.class);
      * }</pre>
      *

@@ -61,7 +61,8 @@ public record Caller(String name, Users users) {
         String has = "has " + (right() == Right.NONE ? "none" : right().word());
         if (isUnnamed()) {
             return "it " + has + " (" + SETTING
-                    + "unnamed). Pass your token with --token-file or AKKORD_TOKEN_FILE, or your user" + " certificate with --certs; a node certificate does not identify a user";
+                    + "unnamed). Pass your token with --token-file or AKKORD_TOKEN_FILE, or your user"
+                    + " certificate with --certs; a node certificate does not identify a user";
         }
         return users.named(name).isPresent()
                 ? name + " " + has + ". An operator can change " + SETTING + "users." + name + ".right"

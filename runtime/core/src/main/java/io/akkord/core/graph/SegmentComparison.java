@@ -71,7 +71,9 @@ public final class SegmentComparison {
         OperationSpec before = operation(known, i);
         OperationSpec now = operation(given, i);
         if (known.operations()[i] != given.operations()[i] || !isSameFunction(before, now)) {
-            return now.displayName().equals(before.displayName()) ? "calls another function, or the same function with other values" : "calls " + now.displayName() + ", not " + before.displayName();
+            return now.displayName().equals(before.displayName())
+                    ? "calls another function, or the same function with other values"
+                    : "calls " + now.displayName() + ", not " + before.displayName();
         }
         if (!isSameCaptured(before, now)) {
             return "has captured different values";

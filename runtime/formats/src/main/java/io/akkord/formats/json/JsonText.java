@@ -69,7 +69,9 @@ public final class JsonText {
         } catch (JsonProcessingException e) {
             boolean isObject = new String(json, UTF_8).strip().endsWith("}");
             throw new IllegalArgumentException(
-                    describe(e) + (isObject ? "" : "; each message, or each line of a file, must be one complete record"), e);
+                    describe(e)
+                            + (isObject ? "" : "; each message, or each line of a file, must be one complete record"),
+                    e);
         }
     }
 

@@ -91,7 +91,8 @@ final class StrictJson {
                     return parse.apply(parser.getText());
                 } catch (DateTimeException e) {
                     String problem = e instanceof DateTimeParseException
-                            ? "is not a valid " + type.getSimpleName() + " in ISO 8601 or another common format" + (type == Instant.class ? " with a zone offset" : "")
+                            ? "is not a valid " + type.getSimpleName() + " in ISO 8601 or another common format"
+                                    + (type == Instant.class ? " with a zone offset" : "")
                             : String.valueOf(e.getMessage());
                     throw JsonMappingException.from(
                             parser,

@@ -70,7 +70,8 @@ record Refusal(Service service, Location location, String right) {
             case PermissionDenied -> new AccessDeniedException(
                     location.toString(),
                     null,
-                    bucket + " denies " + right + " to a request with " + service.identity() + ": " + why + (why.contains("SignatureDoesNotMatch") ? "; check the secret key" : ""));
+                    bucket + " denies " + right + " to a request with " + service.identity() + ": " + why
+                            + (why.contains("SignatureDoesNotMatch") ? "; check the secret key" : ""));
             default -> new FileSystemException(
                     location.toString(),
                     null,

@@ -54,8 +54,8 @@ public final class RunWorkflowCommand implements Callable<Integer> {
 
     @Option(
             names = "--file-scale",
-            description = "Multiplies result sizes by this factor instead of by --scale. Default: the value of"
-                    + " --scale.")
+            description =
+                    "Multiplies result sizes by this factor instead of by --scale. Default: the value of" + " --scale.")
     private @Nullable Double fileScale;
 
     @Option(names = "--workers", description = "Sets the number of worker processes. Default: ${DEFAULT-VALUE}.")

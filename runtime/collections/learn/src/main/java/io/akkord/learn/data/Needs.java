@@ -21,7 +21,8 @@ public final class Needs {
         List<String> texts = data.layout().texts();
         if (!texts.isEmpty()) {
             throw refusal(
-                    "numbers, but " + texts + " are strings; fit it after Prepare.oneHot(...) or Prepare.words(...)," + " or leave them out with features(...)");
+                    "numbers, but " + texts + " are strings; fit it after Prepare.oneHot(...) or Prepare.words(...),"
+                            + " or leave them out with features(...)");
         }
         if (data.layout().width() == 0) {
             throw refusal("features, but the rows have none");

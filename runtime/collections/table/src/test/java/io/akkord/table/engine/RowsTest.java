@@ -61,7 +61,8 @@ class RowsTest {
                     "SELECT unnest([true::VARIANT, false::VARIANT, 1::TINYINT::VARIANT, 1::SMALLINT::VARIANT, 1::VARIANT,"
                             + " 1::BIGINT::VARIANT, 0.1::FLOAT::VARIANT, 0.1::DOUBLE::VARIANT, 'a'::VARIANT,"
                             + " 'a'::BLOB::VARIANT, NULL,"
-                            + " repeat('a', 32)::UUID::VARIANT, DATE '2020-01-02'::VARIANT, TIMESTAMP '2020-01-02'::VARIANT])";
+                            + " repeat('a', 32)::UUID::VARIANT, DATE '2020-01-02'::VARIANT, TIMESTAMP"
+                            + " '2020-01-02'::VARIANT])";
             String read = Rows.open(List.of(Rows.of(workspace, exact, variant)), workspace, variant);
             String withTypes = "SELECT #1, variant_typeof(#1) FROM (%s)";
             assertThat(texts(workspace, withTypes.formatted(read)))

@@ -83,7 +83,8 @@ final class Router {
             drops.late(
                     origin,
                     () -> "its time is " + Instant.ofEpochMilli(time)
-                            + ", and it is missing from every window that had closed, starting with the window" + " that ended at " + Instant.ofEpochMilli(end)
+                            + ", and it is missing from every window that had closed, starting with the window"
+                            + " that ended at " + Instant.ofEpochMilli(end)
                             + ", because it was " + (position.time() - time) + " ms behind the watermark");
         }
     }

@@ -149,8 +149,10 @@ public final class SqlSession implements AutoCloseable {
                     escapes ? table.escapeFormulas() : table, SqlTokens.unquoted(parts.group(2)));
         }
         String keyword = parts.usePattern(OTHER).matches() ? parts.group(1) : "text";
-        String hint = keyword.equalsIgnoreCase("copy") ? "\ncopy writes one file in the format of its extension, and has no options such as format or"
-        + " partition_by. To write a partitioned directory, call table.write().partitionBy(...) in Java." : "";
+        String hint = keyword.equalsIgnoreCase("copy")
+                ? "\ncopy writes one file in the format of its extension, and has no options such as format or"
+                        + " partition_by. To write a partitioned directory, call table.write().partitionBy(...) in Java."
+                : "";
         throw new TableException("this " + keyword
                 + " is not a supported statement; Akkord supports these:\n"
                 + STATEMENTS.indent(2).stripTrailing() + hint);
