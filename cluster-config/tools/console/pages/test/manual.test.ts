@@ -78,7 +78,8 @@ test("every diagram is drawn and is legible on a phone", async () => {
   let drawn = 0;
   for (const name of names) {
     const count = readFileSync(join(SITE, name), "utf8").split('class="mermaid"').length - 1;
-    if (count > 0) await page.goto(url(name));
+    if (count === 0) continue;
+    await page.goto(url(name));
     for (let index = 0; index < count; index++, drawn++) {
       const pixels = await page
         .locator(".mermaid svg")
@@ -90,6 +91,8 @@ test("every diagram is drawn and is legible on a phone", async () => {
       if (!(pixels >= SMALLEST_LEGIBLE_PIXELS))
         faults.push(`${name}: diagram ${index + 1} has text of ${pixels} pixels`);
     }
+    const width = await page.evaluate(() => document.documentElement.scrollWidth);
+    if (width > PHONE.width) faults.push(`${name} is ${width} pixels wide`);
   }
   assert.ok(drawn > 0);
 });
