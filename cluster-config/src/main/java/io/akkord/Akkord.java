@@ -49,6 +49,8 @@ public final class Akkord {
      *
      * <p>If the configured cluster is unreachable, this method throws instead of falling back to a local session.
      * Inside a task, this method returns {@link Session#current()}.
+     *
+     * @throws io.akkord.api.ClusterUnavailableException if a cluster is configured but no coordinator is reachable
      */
     public static Session open() {
         if (CurrentSession.isBound()) {
@@ -62,6 +64,9 @@ public final class Akkord {
     /**
      * Opens a session that runs tasks in the calling thread in a deterministic order, which is useful for debugging. An
      * inline session has no journal, so its graphs do not survive a restart.
+     *
+     * <p>To test timers and retry backoffs without waiting for them, use a
+     * {@link TestSession}.
      */
     public static Session inline() {
         begin(CALLERS.getCallerClass());
@@ -82,7 +87,13 @@ public final class Akkord {
         return CurrentSession.isBound() ? Session.current() : local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
-    /** Opens a {@linkplain #local() local session} that stores its journal and results in the given directory. */
+    /**
+     * Opens a {@linkplain #local() local session} that stores its journal and results in the given directory.
+     *
+     * @param directory the directory for the session's data; pass the same directory after a restart to resume named
+     *     graphs
+     * @throws io.akkord.persistence.store.JournalUnavailableException if another process is using the directory
+     */
     public static Session local(Path directory) {
         return local(LocalOptions.DEFAULT.withDirectory(directory), CALLERS.getCallerClass());
     }
@@ -91,8 +102,10 @@ public final class Akkord {
      * Opens a {@linkplain #local() local session} with the given options. If the options request worker processes, this
      * method blocks until all of them have joined.
      *
+     * @param options the options, which override {@code application.conf} and system properties
      * @throws io.akkord.api.SettingsException if an option is out of range
      * @throws io.akkord.cluster.node.NodeStartException if a worker process fails to start
+     * @throws io.akkord.persistence.store.JournalUnavailableException if another process is using the directory
      */
     public static Session local(LocalOptions options) {
         return local(options, CALLERS.getCallerClass());
@@ -132,9 +145,12 @@ public final class Akkord {
      * }
      * }</pre>
      *
+     * <p>Named graphs and graphs started with {@code submit} continue on the cluster after the session is closed.
+     *
      * @param coordinators the coordinator addresses as {@code host:port}; omit them to use the setting
      *     {@code akkord.cluster} or the environment variable {@code AKKORD_CLUSTER}
      * @throws io.akkord.api.ClusterUnavailableException if no coordinator is reachable
+     * @see #open()
      */
     public static Session connect(String... coordinators) {
         return connect(Arrays.stream(coordinators).map(HostPort::parse).toList(), CALLERS.getCallerClass());

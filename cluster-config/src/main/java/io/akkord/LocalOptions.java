@@ -39,7 +39,13 @@ public final class LocalOptions {
         this.settings = settings;
     }
 
-    /** Returns a copy that stores the journal and results in the given directory. The default is {@code ./.akkord}. */
+    /**
+     * Returns a copy that stores the journal and results in the given directory. The default is {@code ./.akkord}.
+     *
+     * <p>Only one process can use a directory at a time. Use the same directory after a restart to resume named graphs.
+     *
+     * @param directory the value of the setting {@code akkord.directory}
+     */
     public LocalOptions withDirectory(Path directory) {
         return withSetting("akkord.directory", directory.toString());
     }
@@ -47,6 +53,10 @@ public final class LocalOptions {
     /**
      * Returns a copy that runs the given number of tasks concurrently in this JVM, or in each worker process. By
      * default, the total parallelism equals the number of processors.
+     *
+     * <p>Tasks that wait for a timer, a signal, a permit or their subtasks do not count toward this number.
+     *
+     * @param threads the value of the setting {@code akkord.worker.slots}
      */
     public LocalOptions withThreads(int threads) {
         return withSetting("akkord.worker.slots", threads);
@@ -56,12 +66,25 @@ public final class LocalOptions {
      * Returns a copy that runs tasks in the given number of separate JVMs, which protects the program from tasks that
      * crash or exhaust the heap. A worker process that dies is replaced, and all worker processes exit with the
      * program. They do not see values that the program has assigned to static fields.
+     *
+     * <p>Worker processes cannot be combined with {@link #withInstance}.
+     *
+     * <pre>{@code
+     * LocalOptions options = LocalOptions.DEFAULT.withProcesses(2).withThreads(4).withJavaOptions("-Xmx4g");
+     * }</pre>
+     *
+     * @param processes the value of the setting {@code akkord.local.processes}; 0 runs the tasks in this JVM
      */
     public LocalOptions withProcesses(int processes) {
         return withSetting("akkord.local.processes", processes);
     }
 
-    /** Returns a copy that starts each worker process with the given JVM options, such as {@code -Xmx4g}. */
+    /**
+     * Returns a copy that starts each worker process with the given JVM options, such as {@code -Xmx4g}.
+     *
+     * @param options one string per JVM option; these options replace those of an earlier call
+     * @see #withProcesses
+     */
     public LocalOptions withJavaOptions(String... options) {
         return withSetting("akkord.local.java-options", List.of(options));
     }
@@ -74,6 +97,8 @@ public final class LocalOptions {
      * <p>The journal stores only the name. After a restart, a graph waits until the program registers an object under
      * the same name. Registered objects cannot be used with worker processes.
      *
+     * @param name a non-blank name that stays the same across restarts
+     * @param instance a thread-safe service object, which is not serialized
      * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
     public LocalOptions withInstance(String name, Object instance) {
@@ -82,6 +107,12 @@ public final class LocalOptions {
 
     /**
      * Returns a copy that overrides any Akkord or Akka setting.
+     *
+     * <p>A later call with the same key replaces the value.
+     *
+     * <pre>{@code
+     * LocalOptions service = LocalOptions.DEFAULT.withSetting("akkord.local.resume", "on");
+     * }</pre>
      *
      * @param key the full name of the setting, such as {@code akkord.local.resume}
      * @param value a string, number, boolean or {@link Duration}, or a list of these values

@@ -38,12 +38,23 @@ public final class TestSession extends InlineSession {
         this.faults = faults;
     }
 
-    /** Starts a session whose virtual clock shows midnight UTC on Monday, January 1, 2001. */
+    /**
+     * Starts a session whose virtual clock shows midnight UTC on Monday, January 1, 2001.
+     *
+     * <p>The session uses no journal files or network ports, but rejects values that cannot be serialized, as a cluster
+     * does. Deadlines, priorities and worker placement have no effect. To test those features or concurrency, use
+     * {@link Akkord#local(java.nio.file.Path)} with a temporary directory.
+     */
     public static TestSession start() {
         return startAt(Instant.parse("2001-01-01T00:00:00Z"));
     }
 
-    /** Starts a session whose virtual clock shows the given time. */
+    /**
+     * Starts a session whose virtual clock shows the given time.
+     *
+     * @param time the initial time, which tasks read through {@code Session.current().now()}; the system clock is not
+     *     affected
+     */
     public static TestSession startAt(Instant time) {
         return new TestSession(new VirtualClock(time), new InlineFaults(), new NamedInstances());
     }
@@ -52,6 +63,8 @@ public final class TestSession extends InlineSession {
      * Registers an object whose methods can be operations, like {@link LocalOptions#withInstance}. Use this method to
      * substitute a test double for a Spring bean.
      *
+     * @param name a non-blank name that is unique in this session
+     * @param instance the object that tasks call directly, so the test can inspect it afterward
      * @return this session
      * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
@@ -70,6 +83,10 @@ public final class TestSession extends InlineSession {
      * Advances the virtual clock. Every timer and schedule that becomes due runs at its own virtual time before this
      * method returns.
      *
+     * <p>Waiting on a {@code CompletionStage} does not move the clock, so call this method before you wait on a stage
+     * that depends on a timer.
+     *
+     * @param time the amount of virtual time to skip, which may be zero
      * @throws IllegalArgumentException if the duration is negative
      */
     public void advance(Duration time) {
@@ -92,6 +109,11 @@ public final class TestSession extends InlineSession {
     /**
      * Simulates the crash of {@link #killWorker()} once in every future task whose key matches the predicate. Pass
      * {@code key -> true} to affect all tasks.
+     *
+     * <p>Use this method to check that every effect of a workflow is idempotent. The results of completed tasks are
+     * never lost.
+     *
+     * @param keys selects tasks by key; set a predictable key with {@link io.akkord.api.Task#withKey}
      */
     public void killWorkerIn(Predicate<String> keys) {
         faults.killIn(keys);

@@ -44,12 +44,30 @@ public final class Entity<S> {
         return id;
     }
 
-    /** Calls a method of the entity and blocks until its result is available. */
+    /**
+     * Calls a method of the entity and blocks until its result is available.
+     *
+     * <p>Each invocation counts as a new call. Use {@code callOnce} if a client may repeat the request, for example
+     * after a crash.
+     *
+     * @param method a function that receives the entity's object on a worker and may modify it
+     * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     */
     public <R> R call(Operation1<S, R> method) {
         return callOnce(session.randomUUID().toString(), method);
     }
 
-    /** Calls a method of the entity with a non-null argument and blocks until its result is available. */
+    /**
+     * Calls a method of the entity with a non-null argument and blocks until its result is available.
+     *
+     * <p>Each invocation counts as a new call. Use {@code callOnce} if a client may repeat the request, for example
+     * after a crash.
+     *
+     * @param method a function that receives the entity's object on a worker and may modify it
+     * @param argument the non-null second argument of the method
+     * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     * @throws IllegalArgumentException if the argument is null
+     */
     public <A, R> R call(Operation2<S, A, R> method, A argument) {
         return callOnce(session.randomUUID().toString(), method, argument);
     }
@@ -58,7 +76,13 @@ public final class Entity<S> {
      * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
      * available. A repeated call returns the result of the first call.
      *
+     * <p>Only the key identifies a call, so a call with a known key does not run even if its method or argument
+     * differs.
+     *
      * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
+     * @param method a function that receives the entity's object on a worker and may modify it
+     * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     * @throws IllegalArgumentException if the key is invalid
      */
     public <R> R callOnce(String idempotencyKey, Operation1<S, R> method) {
         return send(idempotencyKey, List.of(idempotencyKey, Portable.of(constructor), Portable.of(method)));
@@ -68,7 +92,14 @@ public final class Entity<S> {
      * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
      * available. A repeated call returns the result of the first call.
      *
+     * <p>Only the key identifies a call, so a call with a known key does not run even if its method or argument
+     * differs.
+     *
      * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
+     * @param method a function that receives the entity's object on a worker and may modify it
+     * @param argument the non-null second argument of the method
+     * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     * @throws IllegalArgumentException if the key is invalid or the argument is null
      */
     public <A, R> R callOnce(String idempotencyKey, Operation2<S, A, R> method, A argument) {
         return send(

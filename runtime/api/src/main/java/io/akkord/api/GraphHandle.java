@@ -24,7 +24,18 @@ public interface GraphHandle<T> {
     /** Returns the id of the graph. */
     GraphId id();
 
-    /** Requests the current status of the graph. */
+    /**
+     * Requests the current status of the graph.
+     *
+     * <pre>{@code
+     * GraphStatus status = Results.await(akkord.attach("order-7").status());
+     * boolean finished = status.state().isFinal();
+     * }</pre>
+     *
+     * @return a stage that completes without waiting for the graph to finish, or fails with
+     *     {@link GraphNotFoundException} if the graph is unknown
+     * @see #onProgress
+     */
     CompletionStage<GraphStatus> status();
 
     /**
@@ -51,8 +62,13 @@ public interface GraphHandle<T> {
     /**
      * Blocks until the graph's {@link #result()} is available and returns it.
      *
+     * <p>The wait has no timeout. If a task fails, its original exception is the cause of the
+     * {@link TaskFailedException}.
+     *
      * @throws TaskFailedException if a task that the result depends on has failed
      * @throws GraphCancelledException if the graph was cancelled
+     * @throws AkkordException if the calling thread is interrupted; the thread's interrupt flag stays set
+     * @see Task#within
      */
     default T await() {
         return Results.await(result());
@@ -108,6 +124,7 @@ public interface GraphHandle<T> {
      * status shows the recorded call and the new call. The stage completes when the decision is recorded, and fails
      * with {@link GraphRejectedException} if no replay has stopped.
      *
+     * @param resolution whether the new call takes the recorded result or runs as a different call
      * @param by the name of the person or system that decides, which is recorded in the journal
      */
     default CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
@@ -122,7 +139,17 @@ public interface GraphHandle<T> {
      * obtain the new outcome. The stage fails with {@link GraphRejectedException} if the graph has not failed, or if
      * cleanup has already run for tasks that would be resumed.
      *
+     * <p>The attempt counts of the failed tasks are reset. A named child workflow is a separate graph, so resume the
+     * child before its parent. By default, a failed named graph can be resumed for 30 days.
+     *
+     * <pre>{@code
+     * GraphHandle<String> order = akkord.attach("order-7", String.class);
+     * Results.await(order.retry("alice"));
+     * String receipt = order.await();
+     * }</pre>
+     *
      * @param by the name of the requester, which is recorded in the journal
+     * @see #replaceCode
      */
     default CompletionStage<GraphStatus> retry(String by) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
@@ -132,6 +159,13 @@ public interface GraphHandle<T> {
      * Requests the latest value that a task has {@linkplain Session#expose exposed} under the name, or empty if there
      * is none. The value remains available after the graph has finished. This request does not reactivate a passivated
      * graph.
+     *
+     * <pre>{@code
+     * Optional<String> step = Results.await(akkord.attach("order-7").exposed("step", String.class));
+     * }</pre>
+     *
+     * @param name the name that the task passed to {@link Session#expose}
+     * @param type the class of the exposed value
      */
     default <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement exposed");
@@ -140,6 +174,9 @@ public interface GraphHandle<T> {
     /**
      * Stops the graph immediately, interrupts its running tasks, and skips all cleanup. The stage completes when the
      * termination is recorded in the journal.
+     *
+     * <p>This method is equivalent to {@code akkord cancel --force}. Prefer {@link #cancel} for a workflow that has to
+     * compensate its completed steps.
      */
     default CompletionStage<GraphStatus> terminate(String reason) {
         return cancel(reason);
@@ -150,6 +187,12 @@ public interface GraphHandle<T> {
      * {@linkplain Task#onCancel cleanup tasks}, and lets methods that have run effects through
      * {@link Session#current()} compensate them. The stage completes when the end of the graph is recorded, or after
      * ten seconds if cleanup is still running.
+     *
+     * <p>Callers that wait for the result receive a {@link GraphCancelledException}. If a cleanup fails, the graph's
+     * status reports the failure. A named graph keeps its name, so {@linkplain Session#delete delete} the graph before
+     * you reuse the name.
+     *
+     * @see #terminate
      */
     CompletionStage<GraphStatus> cancel(String reason);
 }

@@ -71,6 +71,13 @@ public record GraphOptions(
     /**
      * Returns a copy that names the graph. Submitting the same tasks under the same name again returns the existing
      * graph.
+     *
+     * <p>Submitting different tasks under the name fails with {@link GraphRejectedException}. Names are compared
+     * exactly. Akkord reserves a leading {@code ~} and uses the prefixes {@code published.}, {@code scattered.},
+     * {@code entity.} and {@code stream.} for its own graphs.
+     *
+     * @param value a non-empty name, which is converted by {@link GraphId#of}
+     * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
      */
     public GraphOptions withId(String value) {
         return new GraphOptions(
@@ -91,27 +98,57 @@ public record GraphOptions(
                 Optional.empty(), sharding, ordering, durability, failFast, fuse, seed, weight, speculation);
     }
 
-    /** Returns a copy that assigns tasks to workers with the given strategy. */
+    /**
+     * Returns a copy that assigns tasks to workers with the given strategy.
+     *
+     * @param value the strategy; the default, {@link ShardingStrategy#LOCALITY}, prefers the worker that has to fetch
+     *     the fewest input bytes
+     */
     public GraphOptions withSharding(ShardingStrategy value) {
         return new GraphOptions(id, value, ordering, durability, failFast, fuse, seed, weight, speculation);
     }
 
-    /** Returns a copy that runs ready tasks in the given order. */
+    /**
+     * Returns a copy that runs ready tasks in the given order.
+     *
+     * @param value the ordering; the default, {@link Ordering#CRITICAL_PATH}, prefers the task with the longest
+     *     expected path to the end of the graph
+     * @see Task#withPriority
+     */
     public GraphOptions withOrdering(Ordering value) {
         return new GraphOptions(id, sharding, value, durability, failFast, fuse, seed, weight, speculation);
     }
 
-    /** Returns a copy with the given durability level. */
+    /**
+     * Returns a copy with the given durability level.
+     *
+     * <p>With {@link Durability#NONE}, a crash of the coordinator loses the graph, including the record of its
+     * completed effects.
+     *
+     * @param value the level; the default, {@link Durability#RECORDED}, stores completions and small results, and
+     *     recomputes lost large results
+     * @see Task#checkpointed()
+     */
     public GraphOptions withDurability(Durability value) {
         return new GraphOptions(id, sharding, ordering, value, failFast, fuse, seed, weight, speculation);
     }
 
-    /** Returns a copy with which the first failed task stops the entire graph. */
+    /**
+     * Returns a copy with which the first failed task stops the entire graph.
+     *
+     * <p>By default, tasks that do not depend on the failed task continue, including waits for signals. Tasks that this
+     * option stops do not run their {@linkplain Task#onCancel cleanup}.
+     */
     public GraphOptions withFailFast() {
         return new GraphOptions(id, sharding, ordering, durability, true, fuse, seed, weight, speculation);
     }
 
-    /** Returns a copy that schedules every task separately instead of fusing chains of tasks. */
+    /**
+     * Returns a copy that schedules every task separately instead of fusing chains of tasks.
+     *
+     * <p>Fusion is enabled by default. To keep only one task from being eliminated, give it a key with
+     * {@link Task#withKey}.
+     */
     public GraphOptions withoutFusion() {
         return new GraphOptions(id, sharding, ordering, durability, failFast, false, seed, weight, speculation);
     }
@@ -124,6 +161,9 @@ public record GraphOptions(
     /**
      * Returns a copy with the given weight, from 1 to 10,000. When graphs compete for a worker, a graph of weight 2
      * gets twice as much time as a graph of weight 1.
+     *
+     * @param value the relative share of worker time; the default is 1
+     * @throws IllegalArgumentException if the weight is out of range
      */
     public GraphOptions withWeight(int value) {
         return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, value, speculation);
@@ -133,8 +173,12 @@ public record GraphOptions(
      * Returns a copy that enables speculative execution. A pure task that runs unexpectedly long is also started on a
      * worker with an idle slot, and the first completion wins.
      *
+     * <p>Speculation is disabled by default. Effects never get a speculative copy.
+     *
      * @param factor the multiple of the expected run time after which the copy starts, from 1 to 1,000, or 0 to disable
      *     speculation
+     * @throws IllegalArgumentException if the factor is out of range or NaN
+     * @see TaskOptions#withExpectedRun
      */
     public GraphOptions withSpeculation(double factor) {
         return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, weight, factor);

@@ -50,7 +50,12 @@ public final class Parts<T> {
         this.values = values;
     }
 
-    /** Creates a result with one part for each list element. Parts are numbered from 0. */
+    /**
+     * Creates a result with one part for each list element. Parts are numbered from 0.
+     *
+     * @param values the parts in order; the list is copied, but its elements are not
+     * @see Task#part
+     */
     public static <T> Parts<T> of(List<? extends T> values) {
         return new Parts<>(Collections.unmodifiableList(new ArrayList<>(values)));
     }
@@ -58,6 +63,15 @@ public final class Parts<T> {
     /**
      * Divides rows into one part per partition, preserving their relative order. The partitioner receives each row's
      * key and its position, counted from 0.
+     *
+     * <p>This method runs immediately in the calling thread and holds all rows in memory. Call it inside the operation
+     * of a producing task.
+     *
+     * @param rows the rows, which are iterated once
+     * @param key extracts the partitioning key from a row
+     * @param partitioner assigns rows to parts; use the same partitioner in all producers of a shuffle
+     * @return one list per partition, which is empty if the partition received no rows
+     * @see #exchange
      */
     public static <T, K> Parts<List<T>> split(
             Iterable<T> rows, Function<? super T, ? extends K> key, Partitioner<K> partitioner) {
@@ -75,8 +89,10 @@ public final class Parts<T> {
      * Creates a shuffle. The returned task at index {@code i} collects part {@code i} of every producer, in the order
      * of the producers.
      *
+     * @param producers the tasks whose results are redistributed
      * @param count the number of parts that each producer returns; the last task fails if a producer returns a
      *     different number
+     * @return {@code count} lazy tasks, each of which yields a list with one element per producer
      * @throws IllegalArgumentException if the count is less than 1
      */
     public static <T> List<Task<List<T>>> exchange(List<Task<Parts<T>>> producers, int count) {
@@ -90,6 +106,10 @@ public final class Parts<T> {
      * Creates a shuffle like {@link #exchange}, but only for {@code count} parts starting at index {@code first}. The
      * producers may return additional parts.
      *
+     * @param producers the tasks whose results are redistributed
+     * @param first the zero-based index of the first part to read
+     * @param count the number of consecutive parts to read, which may be 0
+     * @return {@code count} lazy tasks, each of which yields a list with one element per producer
      * @throws IllegalArgumentException if the index or the count is negative
      */
     public static <T> List<Task<List<T>>> ranges(List<Task<Parts<T>>> producers, int first, int count) {
@@ -145,6 +165,10 @@ public final class Parts<T> {
      *
      * <p>The tasks that the operation returns can read the complete results, so the other parts are not transferred
      * until their consumers are known. The returned tasks are limited to 256 KiB after compression.
+     *
+     * @param next a function that receives both lists in the order of the producers, and returns the task to continue
+     *     with
+     * @param producers the producing tasks, each of which must return at least one part
      */
     public static <T, R> Task<R> flatMap(
             Operation2<List<T>, List<Task<Parts<T>>>, Task<R>> next, List<Task<Parts<T>>> producers) {

@@ -52,7 +52,20 @@ public record RetryPolicy(
         exceptTypes = List.copyOf(new TreeSet<>(exceptTypes));
     }
 
-    /** Creates a policy with a custom backoff that retries every exception. */
+    /**
+     * Creates a policy with a custom backoff that retries every exception.
+     *
+     * <pre>{@code
+     * // Waits 2, 4, 8 and 10 seconds between the five attempts.
+     * RetryPolicy policy = new RetryPolicy(5, Duration.ofSeconds(2), 2, Duration.ofSeconds(10));
+     * }</pre>
+     *
+     * @param maxTries the maximum number of attempts including the first attempt, at least 1
+     * @param firstBackoff the delay before the second attempt, which may be zero
+     * @param factor the multiplier for each subsequent delay, from 1 (a constant delay) to 1,000
+     * @param maxBackoff the upper bound of every delay, including the first delay
+     * @throws IllegalArgumentException if a number is out of range or a backoff is negative
+     */
     public RetryPolicy(int maxTries, Duration firstBackoff, double factor, Duration maxBackoff) {
         this(maxTries, firstBackoff, factor, maxBackoff, List.of(), List.of());
     }
@@ -60,6 +73,12 @@ public record RetryPolicy(
     /**
      * Returns a policy with at most {@code maxTries} attempts in total. The backoff starts at 100 ms and doubles after
      * each attempt, up to ten seconds.
+     *
+     * <p>The policy retries every exception unless you restrict it with {@link #on} or {@link #except}.
+     *
+     * @param maxTries the number of attempts including the first attempt, so 1 disables retries
+     * @throws IllegalArgumentException if the number is less than 1
+     * @see Task#withRetry
      */
     public static RetryPolicy tries(int maxTries) {
         return new RetryPolicy(maxTries, Duration.ofMillis(100), 2.0, Duration.ofSeconds(10));
@@ -69,6 +88,8 @@ public record RetryPolicy(
      * Returns a copy that retries only the given exception type and the types from other calls of this method. As in a
      * {@code catch} clause, subclasses match and causes are ignored. An exceeded deadline counts as a
      * {@link java.util.concurrent.TimeoutException}.
+     *
+     * @param type an exception that indicates a temporary failure, such as {@code IOException.class}
      */
     public RetryPolicy on(Class<? extends Throwable> type) {
         return new RetryPolicy(maxTries, firstBackoff, factor, maxBackoff, with(onlyTypes, type), exceptTypes);
@@ -77,6 +98,8 @@ public record RetryPolicy(
     /**
      * Returns a copy that never retries the given exception type or its subclasses. Exclusions take precedence over
      * {@link #on}.
+     *
+     * @param type an exception that indicates a permanent failure; the causes of a thrown exception are not inspected
      */
     public RetryPolicy except(Class<? extends Throwable> type) {
         return new RetryPolicy(maxTries, firstBackoff, factor, maxBackoff, onlyTypes, with(exceptTypes, type));
@@ -104,6 +127,8 @@ public record RetryPolicy(
      * Returns the delay before the next attempt.
      *
      * @param failedTries the number of attempts that have failed so far, starting at 1
+     * @return the first backoff, multiplied by the factor for each failure after the first, and capped at the maximum
+     *     backoff
      */
     public Duration backoffAfter(int failedTries) {
         double nanos = firstBackoff.isZero() ? 0 : nanos(firstBackoff) * Math.pow(factor, Math.max(0, failedTries - 1));

@@ -48,12 +48,28 @@ public record Schedule(String cron, ZoneId zone) {
         new CronFields(cron).first(LocalDate.EPOCH.atStartOfDay());
     }
 
-    /** Creates a schedule that evaluates the cron expression in UTC. */
+    /**
+     * Creates a schedule that evaluates the cron expression in UTC.
+     *
+     * <pre>{@code
+     * Schedule weekdayMornings = Schedule.every("30 6 * * MON-FRI");
+     * Schedule endOfMonth = Schedule.every("0 0 L * *");
+     * }</pre>
+     *
+     * @param cron five fields (minute, hour, day, month and weekday), six fields that start with the second, or a macro
+     * @throws IllegalArgumentException if the expression is invalid or never matches
+     * @see #in
+     */
     public static Schedule every(String cron) {
         return new Schedule(cron, ZoneOffset.UTC);
     }
 
-    /** Returns a copy that evaluates the cron expression in the given time zone. */
+    /**
+     * Returns a copy that evaluates the cron expression in the given time zone.
+     *
+     * @param other the time zone; a region such as {@code Europe/Berlin} follows daylight saving time, whereas a fixed
+     *     offset does not
+     */
     public Schedule in(ZoneId other) {
         return new Schedule(cron, other);
     }
@@ -61,12 +77,26 @@ public record Schedule(String cron, ZoneId zone) {
     /**
      * Returns the graph id of the scheduled run that is due at the given time, such as
      * {@code nightly.20270301T030000Z}.
+     *
+     * <p>This method does not check that the run exists. Pass the id to {@link Session#attach(GraphId)} to read the
+     * run's status or result.
+     *
+     * <pre>{@code
+     * GraphId latest = Schedule.runOf("nightly", Schedule.every("0 3 * * *").last(akkord.now()));
+     * }</pre>
+     *
+     * @param name the name of the schedule
+     * @param due the scheduled time, as returned by {@link #next} or {@link #last}; fractions of a second are ignored
      */
     public static GraphId runOf(String name, Instant due) {
         return new GraphId(GraphId.of(name) + "." + STAMP.format(due));
     }
 
-    /** Returns the first scheduled time that is strictly after the given instant. */
+    /**
+     * Returns the first scheduled time that is strictly after the given instant.
+     *
+     * @param after the exclusive lower bound; pass the previous result to enumerate the scheduled times
+     */
     public Instant next(Instant after) {
         CronFields fields = new CronFields(cron);
         ZoneRules rules = zone.getRules();

@@ -67,21 +67,33 @@ public interface Session extends AutoCloseable {
      * int doubled = akkord.compute(Task.call(String::length, "tea").map(n -> 2 * n));
      * }</pre>
      *
+     * @param task the task whose result you need; its dependencies are included automatically
      * @throws TaskFailedException if the task or one of its dependencies fails
      * @throws OperationRefusedException if an operation or an argument cannot be serialized
      * @throws GraphCancelledException if the graph is cancelled
+     * @see #submit(Task)
+     * @see #computeAll
      */
     <T> T compute(Task<T> task);
 
     /**
      * Runs the tasks as one graph, blocks until they finish, and returns their results in list order. Failures are
      * reported as by {@link #compute(Task)}.
+     *
+     * <p>Prefer this method to calling {@code compute} in a loop, because independent tasks can run in parallel and
+     * shared dependencies run once.
+     *
+     * @param tasks the tasks whose results you need; their dependencies are included automatically
+     * @throws TaskFailedException if a task or one of its dependencies fails
      */
     <T> List<T> compute(List<Task<T>> tasks);
 
     /**
      * Runs tasks with a common result supertype as one graph, and returns their results in iteration order. Use
      * {@link #computeAll} to preserve the type of each result.
+     *
+     * @param tasks the tasks whose results you need; their dependencies are included automatically
+     * @throws TaskFailedException if a task or one of its dependencies fails
      */
     @SuppressWarnings("unchecked") // a task only gives values
     default <T> List<T> compute(Collection<? extends Task<? extends T>> tasks) {
@@ -99,6 +111,10 @@ public interface Session extends AutoCloseable {
      * TaskValues values = akkord.computeAll(title, length);
      * int letters = values.get(length);
      * }</pre>
+     *
+     * @param tasks the tasks whose results you need; their dependencies are included automatically
+     * @return the results, which you look up with the task objects that you passed
+     * @throws TaskFailedException if a task or one of its dependencies fails
      */
     default TaskValues computeAll(Task<?>... tasks) {
         List<Task<?>> all = List.of(tasks);
@@ -108,8 +124,13 @@ public interface Session extends AutoCloseable {
     /**
      * Computes a task like {@link #compute(Task)}, with a timeout.
      *
+     * <p>For a timeout that is part of the graph and survives a restart of the program, use {@link Task#within}.
+     *
+     * @param task the task whose result you need; its dependencies are included automatically
+     * @param limit the maximum time to wait after the submission
      * @throws WaitTimeoutException if the timeout expires, in which case the graph is cancelled and its running tasks
      *     are interrupted
+     * @throws TaskFailedException if the task or one of its dependencies fails before the timeout
      */
     default <T> T compute(Task<T> task, Duration limit) {
         GraphHandle<T> graph = submit(task);
@@ -130,9 +151,19 @@ public interface Session extends AutoCloseable {
      * repeats this call, the graph resumes from its recorded progress. If the graph has already finished, the call
      * returns the recorded outcome without running any task.
      *
+     * <p>A recorded failure is thrown again, so use {@link GraphHandle#retry} to resume a failed graph. The name
+     * stays reserved for at least {@code akkord.journal.keep-named-for} (30 days by default) after the graph has
+     * finished, unless you {@linkplain #delete delete} the graph.
+     *
+     * <pre>{@code
+     * int length = akkord.compute("length-of-tea", Task.call(String::length, "tea"));
+     * }</pre>
+     *
      * @param name a non-empty name, which is converted by {@link GraphId#of}
+     * @param task the task whose result you need; its dependencies are included automatically
      * @throws GraphRejectedException if the name belongs to a graph with different tasks
      * @throws TaskFailedException if the task or one of its dependencies fails
+     * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
      */
     default <T> T compute(String name, Task<T> task) {
         return submit(name, task).await();
@@ -141,6 +172,11 @@ public interface Session extends AutoCloseable {
     /**
      * Computes several tasks in one named graph and returns their results in list order.
      *
+     * @param name a non-empty name, which is converted by {@link GraphId#of}
+     * @param tasks the tasks whose results you need; their dependencies are included automatically
+     * @throws TaskFailedException if a task or one of its dependencies fails
+     * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
+     * @throws GraphRejectedException if the name belongs to a graph with different tasks
      * @see #compute(String, Task)
      */
     default <T> List<T> compute(String name, List<Task<T>> tasks) {
@@ -158,7 +194,15 @@ public interface Session extends AutoCloseable {
      * String receipt = order.await();
      * }</pre>
      *
+     * <p>The name plays the role of a workflow id in Temporal. On a cluster, the graph continues after this program
+     * exits. In a local session, an unfinished graph resumes when a later program submits it again or requests its
+     * result.
+     *
+     * @param name a non-empty name, which is converted by {@link GraphId#of}
+     * @param task the task whose result you need; its dependencies are included automatically
      * @throws GraphRejectedException if the name belongs to a graph with different tasks
+     * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
+     * @see #attach(String, Class)
      */
     default <T> GraphHandle<T> submit(String name, Task<T> task) {
         return submit(task, GraphOptions.DEFAULT.withId(name));
@@ -167,24 +211,49 @@ public interface Session extends AutoCloseable {
     /**
      * Starts a new graph for the task and returns its handle without waiting for the result. Closing the session does
      * not cancel the graph.
+     *
+     * <p>Every call creates another graph, even for the same task. Use {@link #submit(String, Task)} if a repeated
+     * request must not repeat the work.
+     *
+     * @param task the task whose result you need; its dependencies are included automatically
      */
     default <T> GraphHandle<T> submit(Task<T> task) {
         return submit(task, GraphOptions.DEFAULT);
     }
 
-    /** Starts a graph for the task with the given options, and returns its handle without waiting for the result. */
+    /**
+     * Starts a graph for the task with the given options, and returns its handle without waiting for the result.
+     *
+     * @param task the task whose result you need; its dependencies are included automatically
+     * @param options the name, durability and scheduling of the graph, derived from {@link GraphOptions#DEFAULT}
+     * @throws GraphRejectedException if the options name an existing graph with different tasks
+     */
     <T> GraphHandle<T> submit(Task<T> task, GraphOptions options);
 
-    /** Starts a graph with named outputs. The result of the returned handle maps each output name to its value. */
+    /**
+     * Starts a graph with named outputs. The result of the returned handle maps each output name to its value.
+     *
+     * @param graph the output tasks by name
+     * @param options the name, durability and scheduling of the graph, derived from {@link GraphOptions#DEFAULT}
+     * @throws GraphRejectedException if the options name an existing graph with different tasks
+     */
     GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options);
 
     /**
      * Returns a handle for a graph that this or another process has submitted. In a local session, requesting a result
      * or progress updates resumes an unfinished graph of an earlier program. Cancelling the graph does not resume it.
+     *
+     * @param id the id of the graph; requests for an unknown graph fail with {@link GraphNotFoundException}
+     * @return a handle whose result maps output names to values; a single output without a key is named {@code result}
      */
     GraphHandle<Map<String, Object>> attach(GraphId id);
 
-    /** Returns a handle for the graph with the given name, as {@link #attach(GraphId)} does for an id. */
+    /**
+     * Returns a handle for the graph with the given name, as {@link #attach(GraphId)} does for an id.
+     *
+     * @param name the name or id of the graph; requests for an unknown graph fail with {@link GraphNotFoundException}
+     * @return a handle whose result maps output names to values; a single output without a key is named {@code result}
+     */
     default GraphHandle<Map<String, Object>> attach(String name) {
         return attach(GraphId.of(name));
     }
@@ -193,13 +262,24 @@ public interface Session extends AutoCloseable {
      * Returns a typed handle for an existing graph with one output. The handle's result fails with
      * {@link AkkordException} if the graph has several outputs or the output has a different type.
      *
+     * @param id the id of the graph; requests for an unknown graph fail with {@link GraphNotFoundException}
+     * @param type the class of the graph's only output
      * @see #attach(GraphId)
      */
     default <T> GraphHandle<T> attach(GraphId id, Class<T> type) {
         return new TypedHandle<>(attach(id), type);
     }
 
-    /** Returns a typed handle for the graph with the given name, as {@link #attach(GraphId, Class)} does for an id. */
+    /**
+     * Returns a typed handle for the graph with the given name, as {@link #attach(GraphId, Class)} does for an id.
+     *
+     * <pre>{@code
+     * String receipt = akkord.attach("order-7", String.class).await();
+     * }</pre>
+     *
+     * @param name the name or id of the graph; requests for an unknown graph fail with {@link GraphNotFoundException}
+     * @param type the class of the graph's only output
+     */
     default <T> GraphHandle<T> attach(String name, Class<T> type) {
         return attach(GraphId.of(name), type);
     }
@@ -212,6 +292,12 @@ public interface Session extends AutoCloseable {
     /**
      * Lists the graphs of all programs that match the filter, ordered by id. The list includes finished graphs whose
      * history is still retained, but no graphs with {@link Durability#NONE}.
+     *
+     * <pre>{@code
+     * List<GraphStatus> orders = Results.await(akkord.graphs(GraphFilter.ALL.withPrefix("order-")));
+     * }</pre>
+     *
+     * @param filter the name prefix and states to list; a narrow prefix saves requests for the status of other graphs
      */
     default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement graphs(filter)");
@@ -220,6 +306,11 @@ public interface Session extends AutoCloseable {
     /**
      * Deletes a graph and its results, which frees its name for reuse. A running graph is stopped first. Other graphs
      * keep the results that they have already read. Deleting an unknown graph has no effect.
+     *
+     * <p>Deleting skips the graph's cleanup tasks, so {@linkplain GraphHandle#cancel cancel} the graph first if they
+     * must run. A new graph with the same name runs all its effects again, with new tokens.
+     *
+     * @param graph the id of the graph; use {@link GraphId#of} to convert a name
      */
     default void delete(GraphId graph) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement delete");
@@ -230,7 +321,12 @@ public interface Session extends AutoCloseable {
      * which is consumed by one {@linkplain Task#awaiting(String, Class) waiting task}. If no task is waiting for the
      * signal yet, the graph buffers it.
      *
+     * <p>Signals of one name are consumed in the order of arrival, and a graph buffers up to 10,000 signals. If the
+     * sender may repeat a message, use {@link #signal(GraphId, String, Object, String)} to deduplicate it.
+     *
+     * @param graph the receiving graph, which must already have been submitted
      * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which must have the type that the task expects
      * @throws GraphNotFoundException if the graph does not exist
      * @throws GraphRejectedException if the graph has finished or expects a different type, in which case the signal is
      *     not delivered
@@ -243,7 +339,11 @@ public interface Session extends AutoCloseable {
      * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
      * normally, even after the graph has finished.
      *
+     * @param graph the receiving graph, which must already have been submitted
+     * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which must have the type that the task expects
      * @param idempotencyKey the id of a message that may be delivered more than once, such as a webhook event
+     * @throws GraphNotFoundException if the graph does not exist
      * @see #signal(GraphId, String, Object)
      */
     default void signal(GraphId graph, String name, Object value, String idempotencyKey) {
@@ -252,12 +352,25 @@ public interface Session extends AutoCloseable {
 
     /**
      * Sends a deduplicated signal to a named graph, as described for {@link #signal(GraphId, String, Object, String)}.
+     *
+     * @param graph the receiving graph, which must already have been submitted
+     * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which must have the type that the task expects
+     * @param idempotencyKey the id of a message that may be delivered more than once, such as a webhook event
+     * @throws GraphNotFoundException if the graph does not exist
      */
     default void signal(String graph, String name, Object value, String idempotencyKey) {
         signal(GraphId.of(graph), name, value, idempotencyKey);
     }
 
-    /** Sends a signal to a named graph, as described for {@link #signal(GraphId, String, Object)}. */
+    /**
+     * Sends a signal to a named graph, as described for {@link #signal(GraphId, String, Object)}.
+     *
+     * @param graph the receiving graph, which must already have been submitted
+     * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which must have the type that the task expects
+     * @throws GraphNotFoundException if the graph does not exist
+     */
     default void signal(String graph, String name, Object value) {
         signal(GraphId.of(graph), name, value);
     }
@@ -270,8 +383,19 @@ public interface Session extends AutoCloseable {
      * <p>Scheduling the same name again replaces the times and the task for future runs, so a service can call this
      * method at every startup.
      *
+     * <p>A run starts on time even if the previous run has failed or is still running. Use {@link Task#withLimit} with
+     * one permit to keep the tasks of different runs from overlapping.
+     *
+     * <pre>{@code
+     * akkord.schedule("nightly", Schedule.every("0 3 * * *"), Task.call(String::length, "tea"));
+     * }</pre>
+     *
      * @param name the name of the schedule, with at most 80 characters
+     * @param times the cron expression and its time zone
+     * @param task the task of each run, limited to 128 KiB with its dependencies; generate larger graphs in a
+     *     {@code flatMap}
      * @return the handle of the schedule, which keeps starting runs until it is cancelled
+     * @throws IllegalArgumentException if the name is empty, too long or starts with {@code ~}
      */
     default GraphHandle<Void> schedule(String name, Schedule times, Task<?> task) {
         return schedule(name, times, due -> task);
@@ -280,7 +404,11 @@ public interface Session extends AutoCloseable {
     /**
      * Creates a schedule whose tasks can read their scheduled time.
      *
+     * @param name the name of the schedule, with at most 80 characters
+     * @param times the cron expression and its time zone
      * @param run a function that is called once, during this call, with a task that provides the due time of each run
+     * @return the handle of the schedule, which keeps starting runs until it is cancelled
+     * @throws IllegalArgumentException if the name is empty, too long or starts with {@code ~}
      * @see #schedule(String, Schedule, Task)
      */
     default GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
@@ -291,6 +419,14 @@ public interface Session extends AutoCloseable {
      * Stores a value durably and returns a task through which any graph can read the value. Use this method for a large
      * input that many graphs share. Equal values are stored once. The value is kept until it is
      * {@linkplain #release released} or has been unused for a week.
+     *
+     * <pre>{@code
+     * Task<String> text = akkord.scatter("a large document");
+     * int length = akkord.compute(text.map(String::length));
+     * akkord.release(text);
+     * }</pre>
+     *
+     * @see #publish
      */
     default <T> Task<T> scatter(T value) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement scatter");
@@ -310,6 +446,13 @@ public interface Session extends AutoCloseable {
      * {@linkplain #unpublish unpublished}. Publishing the same task again recomputes it only if it had failed or was
      * cancelled.
      *
+     * <pre>{@code
+     * akkord.publish("tea-length", Task.call(String::length, "tea"));
+     * int length = akkord.compute(akkord.published("tea-length", Integer.class));
+     * }</pre>
+     *
+     * @param name the name by which readers find the result; its graph has this name with the prefix {@code published.}
+     * @param task the task to compute; this method does not wait for its result
      * @return a task that reads the published result
      * @throws GraphRejectedException if a different task is published under the name
      */
@@ -321,6 +464,8 @@ public interface Session extends AutoCloseable {
     /**
      * Returns a task that reads a published result. The name is looked up when the reading graph runs.
      *
+     * @param name the name that was passed to {@link #publish}; the returned task fails if the name is unknown
+     * @param type the class of the result; the returned task fails if the result has a different type
      * @see Task#of(GraphId, String, Class)
      */
     default <T> Task<T> published(String name, Class<T> type) {
@@ -330,6 +475,8 @@ public interface Session extends AutoCloseable {
     /**
      * Returns a task that reads a published result without checking its type. Use this overload for generic types such
      * as {@code List<String>}.
+     *
+     * @param name the name that was passed to {@link #publish}; the returned task fails if the name is unknown
      */
     default <T> Task<T> published(String name) {
         return Task.of(StandingGraphs.published(name), StandingGraphs.VALUE);
@@ -343,12 +490,24 @@ public interface Session extends AutoCloseable {
     /**
      * Returns a reference to the durable {@link Entity} with the given name. The constructor runs at the first call to
      * the entity, and the entity exists until its graph is deleted.
+     *
+     * <p>This method does not contact the cluster, so you can create a reference for each request.
+     *
+     * @param name the name that all callers share; the entity's graph has this name with the prefix {@code entity.}
+     * @param constructor a function that creates the initial state on a worker
      */
     default <S> Entity<S> entity(String name, Operation0<S> constructor) {
         return new Entity<>(this, name, constructor);
     }
 
-    /** Opens a graph to which this client can add tasks while the graph is running. */
+    /**
+     * Opens a graph to which this client can add tasks while the graph is running.
+     *
+     * <p>Use an open graph when the client decides from earlier results which tasks run next, as with futures in Dask.
+     *
+     * @return the graph, which you should close when you have submitted all tasks
+     * @see Task#flatMap(Operation1)
+     */
     default OpenGraph open() {
         return open(GraphOptions.DEFAULT);
     }
@@ -386,6 +545,10 @@ public interface Session extends AutoCloseable {
      * progress of a step. The call does not wait for the journal. A graph can expose up to 100 names, and each value is
      * limited to 32 KiB.
      *
+     * <p>Every change adds one event to the journal. A replay does not reset the value to an earlier state.
+     *
+     * @param name the name under which clients query the value
+     * @param value the new value, which replaces the previous value of that name
      * @throws IllegalStateException if this session is not the {@linkplain #current() session of a running task}
      */
     default void expose(String name, Object value) {

@@ -104,6 +104,10 @@ public final class Task<T> {
      * Returns a task whose result is the given value. The value is read at submission, so pass a copy of any array that
      * you will overwrite before then.
      *
+     * <p>The value is embedded in the tasks that use it. For a large input that many graphs share, use
+     * {@link Session#scatter}, which stores the value once.
+     *
+     * @param value a non-null value that Akkord can serialize
      * @throws IllegalArgumentException if the value is null; use an {@code Optional} for an absent value
      */
     public static <T> Task<T> literal(T value) {
@@ -114,7 +118,12 @@ public final class Task<T> {
                 Kind.LITERAL, Optional.empty(), List.of(), Optional.of(value), Optional.empty(), TaskOptions.DEFAULT);
     }
 
-    /** Returns a lazy task that calls an operation without arguments. */
+    /**
+     * Returns a lazy task that calls an operation without arguments.
+     *
+     * <p>Equal pure tasks of one submission run only once. If the operation reads a clock or draws random numbers, mark
+     * the task with {@link #impure()} so that each task gets its own result.
+     */
     public static <R> Task<R> call(Operation0<R> operation) {
         return of(Kind.CALL, Optional.of(operation), List.of());
     }
@@ -128,6 +137,14 @@ public final class Task<T> {
      * Task<Integer> length = Task.call(String::length, "tea");
      * int three = akkord.compute(length);
      * }</pre>
+     *
+     * <p>This method corresponds to {@code delayed} in Dask. The task is pure and is not retried by default.
+     *
+     * @param operation a method reference or lambda, which must be deterministic unless the task is marked
+     *     {@link #impure()} or {@link #effect()}
+     * @param a the argument, which Akkord must be able to serialize
+     * @throws IllegalArgumentException if the argument is null; use an {@code Optional} for an absent value
+     * @see #withRetry
      */
     public static <A, R> Task<R> call(Operation1<A, R> operation, A a) {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a)));
@@ -136,6 +153,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, R> Task<R> call(Operation2<A, B, R> operation, A a, B b) {
@@ -145,6 +163,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, R> Task<R> call(Operation3<A, B, C, R> operation, A a, B b, C c) {
@@ -154,6 +173,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, R> Task<R> call(Operation4<A, B, C, D, R> operation, A a, B b, C c, D d) {
@@ -163,6 +183,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, R> Task<R> call(Operation5<A, B, C, D, E, R> operation, A a, B b, C c, D d, E e) {
@@ -172,6 +193,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, R> Task<R> call(
@@ -182,6 +204,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, G, R> Task<R> call(
@@ -192,6 +215,7 @@ public final class Task<T> {
     /**
      * Returns a lazy task that calls the operation with the given non-null arguments.
      *
+     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, G, H, R> Task<R> call(
@@ -216,6 +240,12 @@ public final class Task<T> {
      * <pre>{@code
      * Task<Integer> sum = Task.combine(Integer::sum, Task.call(String::length, "tea"), Task.literal(10));
      * }</pre>
+     *
+     * <p>Overloads accept up to eight tasks. Use {@link #gather} or {@link #reduce} for a list of tasks.
+     *
+     * @param operation the function that a worker calls with both results
+     * @param a the task that provides the first argument
+     * @param b the task that provides the second argument
      */
     public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, Task<A> a, Task<B> b) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b));
@@ -383,8 +413,10 @@ public final class Task<T> {
      * and fails if the part does not exist. The selection is scheduled as a separate task only if it is an output, has
      * a key or options, or is read by {@code flatMap} or another part.
      *
+     * @param whole the task that produces all parts
      * @param index the zero-based index of the part
      * @throws IllegalArgumentException if the index is negative
+     * @see Parts#exchange
      */
     public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
         if (index < 0 || index >= Parts.LAST) {
@@ -399,7 +431,19 @@ public final class Task<T> {
                 Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), Optional.empty(), TaskOptions.DEFAULT);
     }
 
-    /** Returns a task that collects the results of the given tasks into a list, in the same order. */
+    /**
+     * Returns a task that collects the results of the given tasks into a list, in the same order.
+     *
+     * <p>The tasks can run in parallel, and a failure of any task fails the list. Use {@link #reduce} if you need only
+     * an aggregate, because a reduction does not collect all results in one place.
+     *
+     * <pre>{@code
+     * List<Task<Integer>> lengths = List.of(Task.call(String::length, "tea"), Task.literal(4));
+     * List<Integer> values = akkord.compute(Task.gather(lengths));
+     * }</pre>
+     *
+     * @param tasks the tasks to collect; the list is copied and must not contain null
+     */
     public static <T> Task<List<T>> gather(List<Task<T>> tasks) {
         return of(Kind.GATHER, Optional.empty(), List.copyOf(tasks));
     }
@@ -416,6 +460,11 @@ public final class Task<T> {
      * int total = akkord.compute(Task.reduce(lengths, 8, Integer::sum));
      * }</pre>
      *
+     * @param tasks the tasks whose results are combined, in list order
+     * @param fanIn the maximum number of inputs per task, at least 2; a larger value creates fewer tasks with more
+     *     inputs each
+     * @param operation an associative function that combines two adjacent results
+     * @return the root of the tree, or the given task itself if the list has only one element
      * @throws IllegalArgumentException if the list is empty or the fan-in is less than 2
      */
     public static <T> Task<T> reduce(List<Task<T>> tasks, int fanIn, Operation2<T, T, T> operation) {
@@ -441,6 +490,8 @@ public final class Task<T> {
      * Returns a single task that combines all results from left to right. Use {@link #reduce} to combine results in
      * parallel.
      *
+     * @param tasks the tasks whose results are combined; the first result is the initial value
+     * @param operation a function of the accumulated value and the next result, which need not be associative
      * @throws IllegalArgumentException if the list is empty
      */
     public static <T> Task<T> fold(List<Task<T>> tasks, Operation2<T, T, T> operation) {
@@ -454,6 +505,13 @@ public final class Task<T> {
      * Returns a lazy task that applies the operation to the result of this task. The new task has default options, so
      * it does not inherit a retry policy or the {@code effect()} marker. Akkord may fuse a chain of {@code map} calls
      * into one scheduled task.
+     *
+     * <pre>{@code
+     * Task<Integer> length = Task.call(String::strip, " tea ").map(String::length);
+     * }</pre>
+     *
+     * @param next the function to run on a worker; it is not called if this task fails
+     * @see #flatMap(Operation1)
      */
     public <R> Task<R> map(Operation1<T, R> next) {
         return of(Kind.CALL, Optional.of(next), List.of(this));
@@ -473,17 +531,35 @@ public final class Task<T> {
      * The returned tasks and their literals are limited to 256 KiB and must not reuse keys of the graph. A large
      * argument that is passed unchanged to {@link #literal} does not count toward the limit and is not transferred
      * again.
+     *
+     * @param next a function that runs on a worker and returns the task to continue with, or a {@link #literal} for a
+     *     final value
      */
     public <R> Task<R> flatMap(Operation1<T, Task<R>> next) {
         return of(Kind.GROW, Optional.of(next), List.of(this));
     }
 
-    /** Returns a task that chooses the next tasks from two results, as described for {@link #flatMap(Operation1)}. */
+    /**
+     * Returns a task that chooses the next tasks from two results, as described for {@link #flatMap(Operation1)}.
+     *
+     * @param next a function that runs on a worker and returns the task to continue with, or a {@link #literal} for a
+     *     final value
+     * @param a the task that provides the first argument
+     * @param b the task that provides the second argument
+     */
     public static <A, B, R> Task<R> flatMap(Operation2<A, B, Task<R>> next, Task<A> a, Task<B> b) {
         return of(Kind.GROW, Optional.of(next), List.of(a, b));
     }
 
-    /** Returns a task that chooses the next tasks from three results, as described for {@link #flatMap(Operation1)}. */
+    /**
+     * Returns a task that chooses the next tasks from three results, as described for {@link #flatMap(Operation1)}.
+     *
+     * @param next a function that runs on a worker and returns the task to continue with, or a {@link #literal} for a
+     *     final value
+     * @param a the task that provides the first argument
+     * @param b the task that provides the second argument
+     * @param c the task that provides the third argument
+     */
     public static <A, B, C, R> Task<R> flatMap(Operation3<A, B, C, Task<R>> next, Task<A> a, Task<B> b, Task<C> c) {
         return of(Kind.GROW, Optional.of(next), List.of(a, b, c));
     }
@@ -500,6 +576,11 @@ public final class Task<T> {
      *
      * <p>A handled failure does not fail the graph, and tasks that only the failed task needed are cancelled. The
      * handler's tasks are recorded as for {@link #flatMap}. A cancellation does not invoke the handler.
+     *
+     * @param type the exception type to handle, including its subclasses
+     * @param handler a function that receives the exception and returns the replacement task
+     * @see #withRetry
+     * @see #onCancel
      */
     public <E extends Throwable> Task<T> recover(Class<E> type, Operation1<E, Task<T>> handler) {
         return choosing(Choice.RECOVER, Optional.of(handler), List.of(this, literal(type.getName())));
@@ -512,7 +593,18 @@ public final class Task<T> {
      * <p>The other tasks are cancelled unless another task needs them, and their signals are passed on to the next
      * waiting tasks. An effect that has already started finishes its current attempt.
      *
+     * <p>An effect can therefore change an external system even after it has lost the race. To prevent that, race only
+     * timers and signals, and run the effect after the winner is known.
+     *
+     * <pre>{@code
+     * Task<String> reply = Task.awaiting("reply", String.class);
+     * Task<String> silence = Task.after(Duration.ofDays(1)).map(due -> "no reply");
+     * Task<String> outcome = Task.first(reply, silence);
+     * }</pre>
+     *
+     * @param tasks the competing tasks, at least one
      * @throws IllegalArgumentException if no task is given
+     * @see #within
      */
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only copied
@@ -523,6 +615,10 @@ public final class Task<T> {
     /**
      * Returns a task with the outcome of whichever task in the list finishes first, as described for
      * {@link #first(Task...)}.
+     *
+     * @param tasks the competing tasks, at least one
+     * @throws IllegalArgumentException if the list is empty
+     * @see #within
      */
     public static <T> Task<T> first(List<? extends Task<? extends T>> tasks) {
         if (tasks.isEmpty()) {
@@ -535,6 +631,16 @@ public final class Task<T> {
      * Returns a task that applies a timeout to this task and all its dependencies. The timeout starts when the task is
      * added to its graph, and survives restarts. When it expires, the unfinished tasks are cancelled as in
      * {@link #first}, and the returned task fails with {@link WaitTimeoutException}.
+     *
+     * <p>An expired timeout is final, even if you resume the graph with {@link GraphHandle#retry}. Use
+     * {@link #withDeadline} to limit each attempt of a single operation instead.
+     *
+     * <pre>{@code
+     * Task<String> reply = Task.awaiting("reply", String.class).within(Duration.ofHours(1));
+     * }</pre>
+     *
+     * @param limit the total time allowed, including waiting and retries; a negative duration counts as zero
+     * @throws IllegalArgumentException if the duration exceeds 365,000 days
      */
     public Task<T> within(Duration limit) {
         return choosing(Choice.WITHIN, Optional.empty(), List.of(this, after(limit)));
@@ -545,7 +651,12 @@ public final class Task<T> {
      * the effects in progress have finished. It runs even if this task has not started, but not if this task has
      * completed or failed.
      *
+     * <p>The cleanup also runs when this task loses a race or exceeds the timeout of {@link #within}, and it must
+     * tolerate having nothing to undo. {@link GraphHandle#terminate}, {@link Session#delete} and
+     * {@link GraphOptions#withFailFast} skip the cleanup.
+     *
      * @param cleanUp an operation that returns the cleanup task
+     * @see #recover
      */
     public Task<T> onCancel(Operation0<Task<?>> cleanUp) {
         return choosing(Choice.ON_CANCEL, Optional.of(cleanUp), List.of(this));
@@ -559,6 +670,16 @@ public final class Task<T> {
     /**
      * Returns a durable timer whose result is the time at which it was due. The delay starts when the task is added to
      * its graph. The timer survives restarts and occupies no worker slot. Each call creates a separate timer.
+     *
+     * <p>Timers are checked ten times per second and never fire early. A timer that became due while no coordinator was
+     * running fires as soon as its graph is recovered. To start a delay after another step, use {@link #delayedBy}.
+     *
+     * <pre>{@code
+     * Task<String> reminder = Task.after(Duration.ofDays(3)).map(due -> "reminder due at " + due);
+     * }</pre>
+     *
+     * @param delay the time to wait; a negative duration counts as zero
+     * @throws IllegalArgumentException if the delay exceeds 365,000 days
      */
     public static Task<Instant> after(Duration delay) {
         return Task.<Instant>awaiting(new Awaited.Delay(delay)).impure();
@@ -567,6 +688,11 @@ public final class Task<T> {
     /**
      * Returns a durable timer that fires at the given time on the coordinator's clock, rounded up to a millisecond. A
      * time in the past fires immediately.
+     *
+     * @param time the earliest time at which the timer fires
+     * @return a task whose result is the due time, even if the timer fires late
+     * @throws IllegalArgumentException if the time is more than about 8,000 years from 1970
+     * @see Session#schedule(String, Schedule, Task)
      */
     public static Task<Instant> at(Instant time) {
         return awaiting(new Awaited.Time(time));
@@ -575,6 +701,9 @@ public final class Task<T> {
     /**
      * Returns a task that passes on this task's result after a delay. The delay starts when the result is available,
      * and uses a durable timer like {@link #after}.
+     *
+     * @param delay the time to wait; a negative duration counts as zero
+     * @throws IllegalArgumentException if the delay exceeds 365,000 days
      */
     public Task<T> delayedBy(Duration delay) {
         return Task.<T>awaiting(new Awaited.Delay(delay), this).impure();
@@ -589,6 +718,10 @@ public final class Task<T> {
      * akkord.submit("order-7", Task.awaiting("approved", Boolean.class).map(ok -> ok ? "ship" : "drop"));
      * akkord.signal("order-7", "approved", true);
      * }</pre>
+     *
+     * @param signal the name of the signal, with 1 to 200 characters
+     * @param type the class of the signal's value; a primitive class stands for its wrapper class
+     * @throws IllegalArgumentException if the name is empty, too long or not valid Unicode
      */
     public static <T> Task<T> awaiting(String signal, Class<T> type) {
         return Task.<T>awaiting(new Awaited.Signal(signal, nameOf(type), Optional.empty()))
@@ -599,6 +732,10 @@ public final class Task<T> {
      * Returns a task that waits for a signal with a timeout. The result is empty if no signal arrives in time. The
      * timeout starts when the task is added to its graph.
      *
+     * @param signal the name of the signal, with 1 to 200 characters
+     * @param type the class of the signal's value; a primitive class stands for its wrapper class
+     * @param limit the timeout, at most 365,000 days; a negative duration counts as zero
+     * @throws IllegalArgumentException if the name is invalid or the timeout is too long
      * @see #awaiting(String, Class)
      */
     public static <T> Task<Optional<T>> awaiting(String signal, Class<T> type, Duration limit) {
@@ -611,8 +748,11 @@ public final class Task<T> {
      * slot. Once read, the result remains available even if the other graph is deleted. The task fails if the producing
      * task fails, the graph is unknown, or the value has a different type.
      *
+     * @param graph the id of the producing graph; use {@link GraphId#of} to convert a name
      * @param key the key of a {@link #checkpointed()} task or the name of an output; a single output without a key is
      *     named {@code result}
+     * @param type the class of the result; a primitive class stands for its wrapper class
+     * @see Session#publish
      */
     public static <T> Task<T> of(GraphId graph, String key, Class<T> type) {
         return awaiting(new Awaited.Result(graph, key, nameOf(type)));
@@ -621,6 +761,10 @@ public final class Task<T> {
     /**
      * Returns a task like {@link #of(GraphId, String, Class)} that does not check the type of the result. Use this
      * overload for generic types such as {@code List<String>}.
+     *
+     * @param graph the id of the producing graph; use {@link GraphId#of} to convert a name
+     * @param key the key of a {@link #checkpointed()} task or the name of an output
+     * @see Session#publish
      */
     public static <T> Task<T> of(GraphId graph, String key) {
         return awaiting(new Awaited.Result(graph, key, Object.class.getName()));
@@ -644,7 +788,9 @@ public final class Task<T> {
      * Returns a copy with a key that identifies the task in errors, in {@code akkord result} and in
      * {@code akkord explain}. The key must be unique in the graph. Fusion never eliminates a task that has a key.
      *
+     * @param value the key, with 1 to 1,000 characters
      * @throws IllegalArgumentException if the key is empty, exceeds 1,000 characters or contains a NUL character
+     * @see GraphHandle#result(String)
      */
     public Task<T> withKey(String value) {
         if (value.isEmpty() || value.length() > 1000 || value.indexOf('\0') >= 0) {
@@ -657,6 +803,9 @@ public final class Task<T> {
     /**
      * Returns a copy in which the given options replace all current options. A delay or a wait for a signal remains
      * impure, so it is not merged with equal tasks.
+     *
+     * @param value the complete options; derive them from {@link #options()} to keep an earlier retry policy or
+     *     {@code effect()} marker
      */
     public Task<T> withOptions(TaskOptions value) {
         return new Task<>(
@@ -672,7 +821,16 @@ public final class Task<T> {
      * Returns a copy that is retried according to the policy when its operation throws. By default, a task fails at its
      * first exception. The policy applies only to this task, not to its inputs.
      *
+     * <p>The attempt count and the backoff survive a restart, except during the first five seconds of a pure task's
+     * retries. Every attempt of an effect has the same {@link EffectToken}.
+     *
+     * <pre>{@code
+     * Task<Integer> length = Task.call(String::length, "tea").withRetry(RetryPolicy.tries(5));
+     * }</pre>
+     *
+     * @param policy the policy, which replaces any earlier policy of this task
      * @throws IllegalStateException if this task only waits or delegates to other tasks, as {@link #flatMap} does
+     * @see #recover
      */
     public Task<T> withRetry(RetryPolicy policy) {
         requireOwnWork("withRetry", "give the retry policy to each step that may fail");
@@ -683,7 +841,13 @@ public final class Task<T> {
      * Returns a copy whose attempts are interrupted when they run longer than the given positive duration. Use
      * {@link #within} to limit the total time of a task and its dependencies.
      *
+     * <p>By default, an attempt has no deadline. A retry policy treats an exceeded deadline as a
+     * {@link java.util.concurrent.TimeoutException}. The deadline is paused while the task waits for subtasks, and has
+     * no effect in a test session.
+     *
+     * @param deadline the maximum run time of each attempt
      * @throws IllegalStateException if this task only waits or delegates to other tasks, as {@link #flatMap} does
+     * @throws IllegalArgumentException if the duration is zero or negative
      */
     public Task<T> withDeadline(Duration deadline) {
         requireOwnWork("withDeadline", "use within(...) to limit the total time");
@@ -702,7 +866,15 @@ public final class Task<T> {
         }
     }
 
-    /** Returns a copy that runs before ready tasks with a lower priority. The default priority is 0. */
+    /**
+     * Returns a copy that runs before ready tasks with a lower priority. The default priority is 0.
+     *
+     * <p>The priority also decides which waiting task gets the next permit of a {@linkplain #withLimit limit}. Running
+     * tasks are never preempted.
+     *
+     * @param priority any integer; use a negative value to run after tasks with the default priority
+     * @see Ordering
+     */
     public Task<T> withPriority(int priority) {
         return withOptions(options.withPriority(priority));
     }
@@ -712,8 +884,19 @@ public final class Task<T> {
      * worker slot. The {@link Limit} applies only to this task's operation, not to its inputs or to tasks that it
      * returns.
      *
+     * <p>Each attempt holds a permit until its operation returns, and no permit is held during a retry backoff. A free
+     * permit goes to the task with the highest priority, and then to the graph that was submitted first. The limit can
+     * be exceeded temporarily if a worker is disconnected for longer than its lease.
+     *
+     * <pre>{@code
+     * Task<Integer> query = Task.call(String::length, "tea").withLimit("database", 4);
+     * }</pre>
+     *
      * @param name the name of the semaphore, which all graphs and clients share
      * @param atOnce the maximum number of concurrent attempts, from 1 to 10,000
+     * @throws IllegalArgumentException if the name does not have 1 to 100 characters, a value is out of range, or the
+     *     task would have more than eight limits and rates
+     * @see #withRate
      */
     public Task<T> withLimit(String name, int atOnce) {
         return withOptions(options.withLimit(name, atOnce));
@@ -723,6 +906,20 @@ public final class Task<T> {
      * Returns a copy that is subject to a cluster-wide rate limit. Among all tasks that use the name, at most
      * {@code tries} attempts start within any interval of length {@code period}, including retries.
      *
+     * <p>Rates with the same name but different periods are counted separately, so you can combine a short and a long
+     * period. Actual throughput stays slightly below the configured rate.
+     *
+     * <pre>{@code
+     * Task<Integer> request = Task.call(String::length, "tea")
+     *     .withRate("geocoder", 10, Duration.ofSeconds(1))
+     *     .withRate("geocoder", 5_000, Duration.ofDays(1));
+     * }</pre>
+     *
+     * @param name the name of the rate limit, which all graphs and clients share
+     * @param tries the maximum number of attempts per period, from 1 to 10,000
+     * @param period the length of the interval in whole milliseconds, from 1 ms to 366 days
+     * @throws IllegalArgumentException if the name does not have 1 to 100 characters, a value is out of range, or the
+     *     task would have more than eight limits and rates
      * @see #withLimit
      */
     public Task<T> withRate(String name, int tries, Duration period) {
@@ -732,6 +929,12 @@ public final class Task<T> {
     /**
      * Returns a copy whose result is stored durably regardless of its size, so that losing a worker does not cause a
      * recomputation.
+     *
+     * <p>By default, a pure task's result is stored only if it is small, and a lost large result is recomputed from its
+     * inputs. A checkpointed task with a key can also be read by other graphs through
+     * {@link #of(GraphId, String, Class)}.
+     *
+     * @see GraphOptions#withDurability
      */
     public Task<T> checkpointed() {
         return withOptions(options.withCheckpoint());
@@ -762,6 +965,10 @@ public final class Task<T> {
      *
      * akkord.compute("welcome-7", Task.call(Example::save, "Welcome!").effect());
      * }</pre>
+     *
+     * <p>An effect corresponds to an activity in Temporal, but an effect that throws is retried only if you add
+     * {@link #withRetry}. Two attempts can overlap if a worker freezes or is disconnected, so the external system must
+     * check the token and apply the change atomically.
      */
     public Task<T> effect() {
         return withOptions(options.asEffect());

@@ -15,7 +15,12 @@ public interface TaskFuture<T> {
     /** Returns the key of the task in its graph. */
     String key();
 
-    /** Returns a task through which later submissions to the same graph can read this future's result. */
+    /**
+     * Returns a task through which later submissions to the same graph can read this future's result.
+     *
+     * <p>You can use the returned task before this future is done. The dependent task waits inside the graph, so the
+     * client does not have to fetch the result and send it back.
+     */
     Task<T> task();
 
     /** Returns a stage that completes with the result once the task's completion is recorded. */
@@ -26,6 +31,7 @@ public interface TaskFuture<T> {
      *
      * @throws TaskFailedException if the task or one of its dependencies has failed
      * @throws TaskCancelledException if the task or one of its dependencies was cancelled
+     * @throws AkkordException if the calling thread is interrupted
      */
     default T await() {
         return Results.await(result());
@@ -34,7 +40,12 @@ public interface TaskFuture<T> {
     /**
      * Waits for the result like {@link #await()}, with a timeout.
      *
+     * @param limit the maximum time to block; you can wait again after a timeout
      * @throws WaitTimeoutException if the timeout expires, in which case the task keeps running
+     * @throws TaskFailedException if the task or one of its dependencies has failed
+     * @throws TaskCancelledException if the task or one of its dependencies was cancelled
+     * @throws AkkordException if the calling thread is interrupted
+     * @see #cancel()
      */
     default T await(Duration limit) {
         if (TaskFutures.awaitAny(List.of(this), limit).done().isEmpty()) {
@@ -77,6 +88,7 @@ public interface TaskFuture<T> {
      *
      * @return this future, from which you can request the new result
      * @throws GraphRejectedException if the graph is sealed or has finished
+     * @see Task#withRetry
      */
     default TaskFuture<T> retry() {
         throw new UnsupportedOperationException(

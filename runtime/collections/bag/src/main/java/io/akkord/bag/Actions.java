@@ -27,7 +27,12 @@ public sealed class Actions<T> permits Bag {
         this.graph = graph;
     }
 
-    /** Computes the bag and returns its number of records. */
+    /**
+     * Computes the bag and returns its number of records.
+     *
+     * <p>Each partition is counted separately, and only the counts are combined. Bags are not cached, so use
+     * {@link Bag#tasks} to share work between several actions.
+     */
     public long count() {
         return compute(planned().count());
     }
@@ -35,6 +40,8 @@ public sealed class Actions<T> permits Bag {
     /**
      * Returns all records in bag order. The records must fit in the heap of a single worker and in the heap of this
      * program.
+     *
+     * <p>For a large bag, use {@link #take} to inspect a few records, or {@link #write} to store all of them.
      */
     public List<T> toList() {
         return compute(planned().toList());
@@ -43,6 +50,11 @@ public sealed class Actions<T> permits Bag {
     /**
      * Returns at most the given number of records from the start of the bag. Each partition is read only until it has
      * supplied that many records.
+     *
+     * <p>A preceding shuffle, such as a sort, still processes its entire input.
+     *
+     * @param count the maximum number of records; 0 returns an empty list
+     * @throws IllegalArgumentException if the count is negative
      */
     public List<T> take(int count) {
         return compute(planned().take(count));
@@ -50,6 +62,9 @@ public sealed class Actions<T> permits Bag {
 
     /**
      * Combines all records into one value.
+     *
+     * <p>The partitions are reduced in parallel, and their results are then combined in order, so the function need not
+     * be commutative. The function is not called if the bag has only one record.
      *
      * @param reduce an associative function, which receives the records in bag order and may modify its arguments
      * @return the combined value, or an empty optional if the bag is empty
@@ -61,6 +76,13 @@ public sealed class Actions<T> permits Bag {
     /**
      * Returns at most {@code count} records with the largest keys, in the order of {@link Bag#sortByDescending}. This
      * action does not need a shuffle.
+     *
+     * <p>Among records with equal keys, the earlier record wins. Each task retains at most {@code count} candidates, so
+     * this action is cheaper than a full sort.
+     *
+     * @param count the maximum number of records; 0 returns an empty list
+     * @param key extracts the ranking key; records with a null key rank last
+     * @throws IllegalArgumentException if the count is negative
      */
     public <K extends Comparable<? super K>> List<T> topK(int count, Operation1<? super T, K> key) {
         return compute(planned().topK(count, key));
@@ -69,6 +91,13 @@ public sealed class Actions<T> permits Bag {
     /**
      * Returns at most {@code count} records with the smallest keys, in the order of {@link Bag#sortBy}. This action
      * does not need a shuffle.
+     *
+     * <p>Among records with equal keys, the earlier record wins. Each task retains at most {@code count} candidates, so
+     * this action is cheaper than a full sort.
+     *
+     * @param count the maximum number of records; 0 returns an empty list
+     * @param key extracts the ranking key; records with a null key rank last
+     * @throws IllegalArgumentException if the count is negative
      */
     public <K extends Comparable<? super K>> List<T> bottomK(int count, Operation1<? super T, K> key) {
         return compute(planned().bottomK(count, key));
@@ -77,6 +106,14 @@ public sealed class Actions<T> permits Bag {
     /**
      * Writes a directory with one file per partition and returns the files. The output becomes visible to Akkord's
      * readers only when it is complete.
+     *
+     * <pre>{@code
+     * Bags.in(akkord).lines("logs").distinct().write(Output.text("unique-lines"));
+     * }</pre>
+     *
+     * @param output the format and the directory, which must be empty or absent unless you use
+     *     {@link Output#overwriting}
+     * @see Bag#repartition
      */
     public List<StoredFile> write(Output output) {
         return compute(planned().write(output));

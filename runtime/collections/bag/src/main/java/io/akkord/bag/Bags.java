@@ -49,7 +49,11 @@ public final class Bags {
         this.spillBytes = spillBytes;
     }
 
-    /** Returns a factory with default settings whose bags run in the given session. */
+    /**
+     * Returns a factory with default settings whose bags run in the given session.
+     *
+     * @param session the session, which must stay open until the last action has finished
+     */
     public static Bags in(Session session) {
         return new Bags(session, PARTITION_BYTES, Long.MAX_VALUE);
     }
@@ -58,6 +62,8 @@ public final class Bags {
      * Returns a copy that splits large files and combines small files into partitions of about the given size. The
      * default is 32 MiB.
      *
+     * @param bytes the target input size of one task; a smaller size creates more tasks, but compressed text files are
+     *     never split
      * @throws IllegalArgumentException if the size is not positive
      */
     public Bags withPartitionBytes(long bytes) {
@@ -69,6 +75,7 @@ public final class Bags {
      * Returns a copy in which each task buffer spills to disk at the given size, even if the worker would allow more.
      * Use this to leave more heap for your own functions.
      *
+     * @param bytes the buffer size in bytes; by default, only {@code akkord.worker.working-memory} limits the buffers
      * @throws IllegalArgumentException if the size is not positive
      */
     public Bags withSpillBytes(long bytes) {
@@ -80,6 +87,13 @@ public final class Bags {
      * Returns a bag with the lines of text files, without their LF, CRLF or CR terminators. The files may be
      * compressed. Each file's encoding is detected as UTF-8, UTF-16 or windows-1252, and the worker logs a warning for
      * windows-1252.
+     *
+     * <p>This method corresponds to {@code textFile} in Spark and {@code read_text} in Dask. A large file is split into
+     * partitions, unless it is compressed or has an encoding such as UTF-16.
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
+     * @see #withPartitionBytes
      */
     public Bag<String> lines(String pattern) {
         return lines(pattern, UTF_8);
@@ -88,6 +102,10 @@ public final class Bags {
     /**
      * Reads lines like {@link #lines(String)}, using the given encoding for files without a byte order mark. Passing
      * UTF-8 leaves detection enabled.
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
+     * @param charset the encoding; bytes that cannot be decoded fail the action with the file name and line
      */
     public Bag<String> lines(String pattern, Charset charset) {
         return read(pattern, new TextLines(charset.name()));
@@ -100,6 +118,14 @@ public final class Bags {
      * its component is an {@link java.util.Optional}, and fields without a component are ignored. Names are matched as
      * in tables, so {@code coupon_code} fills {@code couponCode}.
      *
+     * <pre>{@code
+     * record Purchase(String item, int quantity, Optional<String> couponCode) {}
+     *
+     * Bag<Purchase> purchases = Bags.in(akkord).jsonLines("purchases", Purchase.class);
+     * }</pre>
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
      * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> jsonLines(String pattern, Class<T> type) {
@@ -109,6 +135,10 @@ public final class Bags {
     /**
      * Returns a bag with the elements of each JSON file's top-level array, or with its top-level values if the file is
      * not an array. Values are converted as in {@link #jsonLines}. A single task reads each file.
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
+     * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> json(String pattern, Class<T> type) {
         return read(pattern, new JsonDocuments<>(RecordType.of(type)));
@@ -117,18 +147,32 @@ public final class Bags {
     /**
      * Returns a bag with the records of Avro container files, converted as in {@link #jsonLines}. The workers need
      * {@code org.apache.avro:avro}.
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
+     * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> avro(String pattern, Class<T> type) {
         return read(pattern, new Avro<>(RecordType.of(type)));
     }
 
-    /** Returns a bag with one record per file, containing the file's URL and its stored bytes. */
+    /**
+     * Returns a bag with one record per file, containing the file's URL and its stored bytes.
+     *
+     * <p>Files are never split. Each file is limited to an eighth of the worker's heap divided by the worker's slots.
+     *
+     * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
+     *     action runs
+     */
     public Bag<FileBytes> files(String pattern) {
         return read(pattern, new WholeFiles());
     }
 
     /**
      * Returns a bag of the given records in at most 16 partitions. The records are serialized and sent with the graph.
+     *
+     * @param records the records in bag order, which may include null; later changes to the collection itself do not
+     *     affect the bag
      */
     public <T> Bag<T> of(Collection<? extends T> records) {
         return of(records, LIST_PARTITIONS);
@@ -137,6 +181,9 @@ public final class Bags {
     /**
      * Returns a bag of the given records in at most the given number of partitions.
      *
+     * @param records the records in bag order, which may include null; later changes to the collection itself do not
+     *     affect the bag
+     * @param partitions the maximum number of partitions, each of which holds consecutive records
      * @throws IllegalArgumentException if the number of partitions is not positive
      */
     public <T> Bag<T> of(Collection<? extends T> records, int partitions) {
@@ -147,7 +194,14 @@ public final class Bags {
                 .toList());
     }
 
-    /** Returns a bag in which each task supplies one partition. This is the inverse of {@link Bag#partitions()}. */
+    /**
+     * Returns a bag in which each task supplies one partition. This is the inverse of {@link Bag#partitions()}.
+     *
+     * <p>Use this method for a custom source, such as one database query per partition. Mark tasks that read changing
+     * data with {@link Task#impure()}.
+     *
+     * @param partitions the tasks in bag order, which run as part of each action
+     */
     public <T> Bag<T> fromPartitions(List<Task<List<T>>> partitions) {
         List<Task<List<T>>> lists = List.copyOf(partitions);
         return new Bag<>(this, planner -> planner.lists(lists, 1));
