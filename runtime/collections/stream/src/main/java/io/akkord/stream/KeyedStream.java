@@ -56,7 +56,11 @@ public final class KeyedStream<K, T> {
      * Names the state of the next operator, so that a changed program finds the state even if the operator has moved.
      * Without a name, state is matched by the kind of operator and by the sources that feed the operator.
      *
+     * <p>To name the state of an operator that is already running, deploy the stream once with the name as the only
+     * change. A state name serves the same purpose as {@code uid} in Flink.
+     *
      * @param name 1 to 64 letters, digits, dashes and underscores, unique within the stream
+     * @throws IllegalArgumentException if the name is invalid
      */
     public KeyedStream<K, T> withStateName(String name) {
         return new KeyedStream<>(records, key, Names.require("state", name));
@@ -70,9 +74,25 @@ public final class KeyedStream<K, T> {
      * <p>If the reduce function throws, the stream fails even with {@link StreamOptions#skippingPoison()}, because the
      * failure cannot be attributed to one record.
      *
+     * <p>The state holds aggregates rather than records, and open windows survive a restart. When the input stops, the
+     * last windows stay open until the watermark advances or {@link StreamOptions#untilEnd()} closes them. To compute
+     * an average, reduce to a sum and a count, and divide in {@link RecordStream#map}.
+     *
+     * <pre>{@code
+     * record Click(String user, Instant time) {}
+     *
+     * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
+     *     .keyBy(Click::user)
+     *     .reduce(Windows.sessions(Duration.ofMinutes(30)), click -> 1L, Long::sum)
+     *     .start("clicks-per-visit", JsonFiles.in("visits"));
+     * }</pre>
+     *
      * @param windows the tumbling, sliding or session windows
      * @param value extracts the non-null value to aggregate from a record
      * @param reduce combines two values; must be associative and commutative, and must not return null
+     * @return a stream with one result per key and non-empty window
+     * @see StreamOptions#withMaxOutOfOrderness
+     * @see StreamOptions#withMaxWatermarkLag
      */
     public <V> RecordStream<Window<K, V>> reduce(
             Windows windows, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
@@ -87,9 +107,14 @@ public final class KeyedStream<K, T> {
      * Computes a running aggregate for each key. After each record, the operator emits the key and the aggregate of the
      * key's records so far.
      *
+     * <p>The first value of a new or expired key becomes the aggregate without a call to the reduce function. Nothing
+     * is emitted when an aggregate expires. The state holds one aggregate per key and survives a restart.
+     *
      * @param expiry how much event time may pass after a key's last record before the aggregate is discarded
      * @param value extracts the non-null value to aggregate from a record
      * @param reduce combines the previous aggregate with a value, and must not return null
+     * @return a stream of key and aggregate pairs, each with the event time of the record that caused the update
+     * @throws IllegalArgumentException if the expiry is not a whole number of milliseconds between 1 ms and 100 years
      */
     public <V> RecordStream<Pair<K, V>> reduce(
             Duration expiry, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
@@ -111,9 +136,15 @@ public final class KeyedStream<K, T> {
      *     .start("distinct-ids", JsonFiles.in("distinct"));
      * }</pre>
      *
+     * <p>The state survives a restart. If the function throws and {@link StreamOptions#skippingPoison()} is set, the
+     * record is skipped and the key keeps its previous state, even if the function has already modified the state
+     * object.
+     *
      * @param expiry how much event time may pass after a key's last record before the state is discarded
      * @param function returns a pair of the new state and the output; a null state clears the state, and a null output
      *     emits nothing
+     * @return a stream of the non-null outputs, each with the event time of its input record
+     * @throws IllegalArgumentException if the expiry is not a whole number of milliseconds between 1 ms and 100 years
      */
     public <S, R> RecordStream<R> mapWithState(Duration expiry, Operation2<Optional<S>, T, Pair<S, R>> function) {
         return whole(new StateMapping(Millis.of("the expiry", expiry, 1), false, Untyped.of(function)), List.of(this));
@@ -123,6 +154,12 @@ public final class KeyedStream<K, T> {
      * Calls a process function for each record. The function can keep value, list and map state for the record's key,
      * and can emit any number of records to the main output and to side outputs. To set timers, use
      * {@link #process(ProcessFunction, ProcessFunction)} instead.
+     *
+     * <p>The state survives a restart and never expires, so the function must clear entries that it no longer needs.
+     * List and map state store each entry separately, which makes them suitable for large collections.
+     *
+     * @param onRecord receives each record, and a context that provides the key's state and the outputs
+     * @return the main output, on which {@link RecordStream#sideOutput} selects the side outputs
      */
     public <R> RecordStream<R> process(ProcessFunction<K, T, R> onRecord) {
         return whole(new Processing(Untyped.of(onRecord), Optional.empty()), List.of(this))
@@ -134,8 +171,13 @@ public final class KeyedStream<K, T> {
      * state, and both can emit records and set timers. State remains until a function clears it. See
      * {@link io.akkord.stream.process.ProcessContext} for an example.
      *
+     * <p>Timers and state survive a restart. When a stream finishes with {@link StreamOptions#untilEnd()}, all pending
+     * timers fire. The two functions correspond to {@code processElement} and {@code onTimer} of Flink's
+     * {@code KeyedProcessFunction}.
+     *
      * @param onRecord handles a record
      * @param onTimer handles a timer, and receives the time for which the timer was set
+     * @return the main output, on which {@link RecordStream#sideOutput} selects the side outputs
      */
     public <R> RecordStream<R> process(ProcessFunction<K, T, R> onRecord, ProcessFunction<K, Instant, R> onTimer) {
         return whole(new Processing(Untyped.of(onRecord), Optional.of(Untyped.of(onTimer))), List.of(this))
@@ -146,7 +188,25 @@ public final class KeyedStream<K, T> {
      * Performs an inner interval join. Each record is paired with every record of the other stream that has the same
      * key and a sufficiently close event time.
      *
+     * <p>A pair is emitted as soon as both records have arrived, and has the later of their event times. The records of
+     * both streams stay in the state for twice the interval, so the state grows with the interval and the input rate.
+     *
+     * <pre>{@code
+     * record Step(String order, Instant time) {}
+     *
+     * Streams streams = Streams.in(akkord);
+     * KeyedStream<String, Step> paid =
+     *     streams.json(Folder.of("paid"), Step.class, Step::time).keyBy(Step::order);
+     * KeyedStream<String, Step> shipped =
+     *     streams.json(Folder.of("shipped"), Step.class, Step::time).keyBy(Step::order);
+     * paid.join(shipped, Duration.ofHours(1)).start("fast-orders", JsonFiles.in("fast"));
+     * }</pre>
+     *
+     * @param other the right side of the join, whose records are the second element of each pair
      * @param within the maximum difference between the two event times, inclusive and in either direction
+     * @throws IllegalArgumentException if the interval is not a whole number of milliseconds between zero and 100 years
+     * @see #leftJoin
+     * @see #joinLatest
      */
     public <U> RecordStream<Pair<T, U>> join(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 0);
@@ -155,6 +215,13 @@ public final class KeyedStream<K, T> {
     /**
      * Performs a left interval join. In addition to the pairs of {@link #join}, each unmatched record of this stream is
      * emitted with an empty {@code Optional} once the watermark has passed the record's time plus {@code within}.
+     *
+     * <p>A result without a match is never retracted. If a matching record arrives after that result was emitted, the
+     * matching record counts as late. The records of both streams stay in the state for twice the interval.
+     *
+     * @param other the right side of the join, whose records are the second element of each pair
+     * @param within the maximum difference between the two event times, inclusive and in either direction
+     * @throws IllegalArgumentException if the interval is not a whole number of milliseconds between zero and 100 years
      */
     public <U> RecordStream<Pair<T, Optional<U>>> leftJoin(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 1);
@@ -163,6 +230,13 @@ public final class KeyedStream<K, T> {
     /**
      * Performs a full outer interval join, which works like {@link #leftJoin} but emits the unmatched records of both
      * streams.
+     *
+     * <p>A result without a match is never retracted. If a matching record arrives after that result was emitted, the
+     * matching record counts as late. The records of both streams stay in the state for twice the interval.
+     *
+     * @param other the right side of the join, whose records are the second element of each pair
+     * @param within the maximum difference between the two event times, inclusive and in either direction
+     * @throws IllegalArgumentException if the interval is not a whole number of milliseconds between zero and 100 years
      */
     public <U> RecordStream<Pair<Optional<T>, Optional<U>>> outerJoin(KeyedStream<K, U> other, Duration within) {
         return timeJoin(other, within, 2);
@@ -173,7 +247,13 @@ public final class KeyedStream<K, T> {
      * (inclusive). The {@code Optional} is empty if there is no such record. A record that arrives behind the watermark
      * is late if its match has already been replaced by a newer record.
      *
+     * <p>Use this join to enrich records with a value that changes over time, such as an exchange rate. Flink calls
+     * this operation an event-time temporal join.
+     *
+     * @param other the right side of the join, whose records are the second element of each pair
      * @param expiry how long, in event time, a record of the other stream remains valid unless it is replaced
+     * @throws IllegalArgumentException if the expiry is not a whole number of milliseconds between 1 ms and 100 years
+     * @see RecordStream#lookUp
      */
     public <U> RecordStream<Pair<T, Optional<U>>> joinLatest(KeyedStream<K, U> other, Duration expiry) {
         return whole(new LatestJoin(Millis.of("the expiry", expiry, 1)), List.of(this, other));

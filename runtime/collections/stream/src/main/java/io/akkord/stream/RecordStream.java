@@ -46,12 +46,28 @@ public final class RecordStream<T> {
     /**
      * Returns a stream with the result of applying a function to each record. Each result keeps the event time of its
      * input record.
+     *
+     * <p>The function runs in the task that produced its input, without a shuffle, and may be called again for the same
+     * record after a failure. A record that makes the function throw is a poison record, which fails the stream unless
+     * {@link StreamOptions#skippingPoison()} is set.
+     *
+     * @param function a deterministic function, whose side effects are not covered by the exactly-once guarantee
+     * @see #flatMap
+     * @see KeyedStream#mapWithState
      */
     public <R> RecordStream<R> map(Operation1<? super T, ? extends R> function) {
         return then(new Step.Mapping(Untyped.of(function)));
     }
 
-    /** Returns a stream with only the records for which the predicate returns true. */
+    /**
+     * Returns a stream with only the records for which the predicate returns true.
+     *
+     * <p>The function runs in the task that produced its input, without a shuffle, and may be called again for the same
+     * record after a failure. A record that makes the function throw is a poison record, which fails the stream unless
+     * {@link StreamOptions#skippingPoison()} is set.
+     *
+     * @param test a deterministic predicate, which must not return null
+     */
     public RecordStream<T> filter(Operation1<? super T, Boolean> test) {
         return then(new Step.Filtering(Untyped.of(test)));
     }
@@ -59,6 +75,17 @@ public final class RecordStream<T> {
     /**
      * Returns a stream in which each record is replaced by zero or more records. The new records keep the event time of
      * their input record.
+     *
+     * <p>The function runs in the task that produced its input, without a shuffle, and may be called again for the same
+     * record after a failure. A record that makes the function throw is a poison record, which fails the stream unless
+     * {@link StreamOptions#skippingPoison()} is set.
+     *
+     * <pre>{@code
+     * RecordStream<String> words = Streams.in(akkord).text(Folder.of("books"))
+     *     .flatMap(line -> List.of(line.split(" ")));
+     * }</pre>
+     *
+     * @param function returns the replacement records, or an empty iterable to drop the record; must not return null
      */
     public <R> RecordStream<R> flatMap(Operation1<? super T, ? extends Iterable<? extends R>> function) {
         return then(new Step.Expanding(Untyped.of(function)));
@@ -70,14 +97,25 @@ public final class RecordStream<T> {
      * map is no longer published. Use {@link Streams#replaceLookupTable} to replace the map without interrupting the
      * stream.
      *
+     * <p>The lookup needs no shuffle and ignores event time. The key must equal a key of the map, so an {@code Integer}
+     * does not find a {@code Long}. The compiler cannot check the value type {@code V} against the published map.
+     *
      * @param published the name of the published map
      * @param key extracts the lookup key from a record
+     * @see KeyedStream#joinLatest
      */
     public <V> RecordStream<Pair<T, Optional<V>>> lookUp(String published, Operation1<? super T, ?> key) {
         return then(new Step.Lookup(published, Untyped.of(key)));
     }
 
-    /** Returns a stream with all records of this stream and the other stream, including duplicates. */
+    /**
+     * Returns a stream with all records of this stream and the other stream, including duplicates.
+     *
+     * <p>Each record keeps its event time, and the union needs neither state nor a shuffle. Kafka Streams calls this
+     * operation {@code merge}.
+     *
+     * @param other a stream from the same source or from different sources
+     */
     public RecordStream<T> union(RecordStream<? extends T> other) {
         return new RecordStream<>(
                 session,
@@ -87,7 +125,12 @@ public final class RecordStream<T> {
     /**
      * Groups the records by key, which makes windows, joins and other stateful operations available.
      *
+     * <p>The keyed operator that follows shuffles its input, so that one task handles all records and state of a key. A
+     * higher parallelism therefore does not speed up a single frequent key. Equal integers are the same key regardless
+     * of their width. If a redeployed key function returns different values, the new keys start with empty state.
+     *
      * @param key returns a non-null string, number, enum or time, or a record or list of those types
+     * @see StreamOptions#withParallelism
      */
     public <K> KeyedStream<K, T> keyBy(Operation1<? super T, ? extends K> key) {
         return new KeyedStream<>(this, key, "");
@@ -97,6 +140,20 @@ public final class RecordStream<T> {
      * Presents the records of each window as a table that can be queried with SQL. This method requires the
      * {@code akkord-table} dependency.
      *
+     * <p>The table is named {@code records} and has the additional columns {@code window_start} and {@code window_end}.
+     * The query for a window runs in a single task, and a failing query fails the stream. Timestamps that are more
+     * precise than microseconds are rejected.
+     *
+     * <pre>{@code
+     * record Click(Instant time, long cents) {}
+     *
+     * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
+     *     .toTable(Windows.tumbling(Duration.ofMinutes(1)), Click.class)
+     *     .sql("select median(cents) from records", Double.class)
+     *     .start("medians", JsonFiles.in("medians"));
+     * }</pre>
+     *
+     * @param windows determines which records are queried together
      * @param type the class of the records, whose components become the table's columns
      */
     public WindowTables toTable(Windows windows, Class<? extends Record> type) {
@@ -107,6 +164,7 @@ public final class RecordStream<T> {
      * Returns a side output of the process function that produced this stream. Use {@link StreamOptions#withSink} to
      * write the side output to a sink.
      *
+     * @param output the side output to which the process function emits, matched by its name
      * @throws IllegalStateException if this stream was not returned directly by {@link KeyedStream#process}
      */
     public <S> RecordStream<S> sideOutput(SideOutput<S> output) {
@@ -120,7 +178,14 @@ public final class RecordStream<T> {
         return from(first.head()).output(output.name());
     }
 
-    /** Starts or resumes the stream with the default options. See {@link #start(String, Sink, StreamOptions)}. */
+    /**
+     * Starts or resumes the stream with the default options. See {@link #start(String, Sink, StreamOptions)}.
+     *
+     * @param name identifies the stream; 1 to 64 letters, digits, dashes and underscores
+     * @param sink receives the records of this stream
+     * @return a handle for monitoring and controlling the stream
+     * @throws IllegalArgumentException if the name is invalid
+     */
     public StreamHandle start(String name, Sink<? super T> sink) {
         return start(name, sink, StreamOptions.DEFAULT);
     }
@@ -133,11 +198,22 @@ public final class RecordStream<T> {
      * state with the new functions, sinks and options. Calling this method again is therefore the way to resume after a
      * restart and to deploy changed code.
      *
+     * <p>The Kafka, database and file sinks write each batch exactly once, even if processes are killed. Errors during
+     * processing are reported by {@link StreamHandle#status()} and {@link StreamHandle#await()}.
+     *
+     * <pre>{@code
+     * Streams.in(akkord).text(Folder.of("logs"))
+     *     .start("archive", JsonFiles.in("archive"), StreamOptions.DEFAULT.availableNow())
+     *     .await();
+     * }</pre>
+     *
      * @param name identifies the stream; 1 to 64 letters, digits, dashes and underscores
      * @param sink receives the records of this stream
+     * @param options the complete options for this deployment, derived from {@link StreamOptions#DEFAULT}
      * @return a handle for monitoring and controlling the stream
      * @throws io.akkord.stream.value.StreamException if the stored offsets or state are incompatible with this program,
      *     or if the stream has finished and has unread input; the existing stream is left unchanged
+     * @throws IllegalArgumentException if the name is invalid
      */
     public StreamHandle start(String name, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
@@ -152,9 +228,19 @@ public final class RecordStream<T> {
      * <p>The stream discards its state, resets its counts to zero, and rereads enough input to complete every window
      * that ends after the given time. Sinks treat the repeated results as new records.
      *
+     * <p>A stream with session windows or other per-key state rereads its input from the beginning. Because the state
+     * is recomputed, a rewind can deploy a changed key or value type, which {@code start} rejects. This method blocks
+     * until the rewind is recorded, but does not wait for the reprocessing.
+     *
+     * @param name identifies the stream; 1 to 64 letters, digits, dashes and underscores
      * @param time the event time from which results are emitted again
+     * @param sink receives the records of this stream
+     * @param options the complete options for this deployment, derived from {@link StreamOptions#DEFAULT}
+     * @return a handle for monitoring and controlling the stream
      * @throws io.akkord.stream.value.StreamException if the stream has not reached that time, uses processing time, or
      *     needs records that a source no longer has; the existing stream is left unchanged
+     * @throws IllegalArgumentException if the name is invalid
+     * @see StreamHandle#rewind
      */
     public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);

@@ -40,6 +40,9 @@ public final class StreamHandle {
     /**
      * Returns the stream's current state and its most recently recorded metrics.
      *
+     * <p>This method does not throw for a failed stream, but reports the cause in {@link StreamStatus#message()}. While
+     * a sink is unreachable, the metrics stop updating. The equivalent command is {@code akkord stream status NAME}.
+     *
      * @throws GraphNotFoundException if the stream does not exist
      */
     public StreamStatus status() {
@@ -89,6 +92,7 @@ public final class StreamHandle {
      *
      * @throws TaskFailedException if the stream has failed
      * @throws GraphCancelledException if the stream is paused, or was started again during the wait
+     * @throws GraphNotFoundException if the stream does not exist
      */
     public StreamStatus awaitRound() {
         if (series.look(this::awaitLast)) {
@@ -116,8 +120,13 @@ public final class StreamHandle {
      * for a stream that was started with {@link StreamOptions#untilEnd()} or {@link StreamOptions#availableNow()}. For
      * any other stream, it blocks as long as the stream runs.
      *
+     * <p>If the stream has already finished, this method returns immediately. Spark calls this operation
+     * {@code awaitTermination}.
+     *
      * @throws TaskFailedException if the stream has failed
      * @throws GraphCancelledException if the stream is paused, or was started again during the wait
+     * @throws GraphNotFoundException if the stream does not exist
+     * @see #awaitRound()
      */
     public StreamStatus await() {
         while (true) {
@@ -134,12 +143,26 @@ public final class StreamHandle {
     /**
      * Pauses the stream until it is resumed or started again. The stream keeps its state, and later continues after the
      * last batch that it wrote.
+     *
+     * <p>Producers are not paused, so the sources must retain their unread records until the stream resumes. Calls to
+     * {@link #await()} throw a {@link GraphCancelledException} once the stream is paused.
+     *
+     * @see #resume()
      */
     public void pause() {
         series.pause();
     }
 
-    /** Resumes a paused or failed stream with its stored program and options. At least one worker must be available. */
+    /**
+     * Resumes a paused or failed stream with its stored program and options. At least one worker must be available.
+     *
+     * <p>The stream continues from its stored offsets and state, and repeats any interrupted batch. This method blocks
+     * until a worker has restarted the stream, and the caller needs none of the program's classes. To change code or
+     * options, for example to skip a poison record, call {@link RecordStream#start} instead.
+     *
+     * @throws io.akkord.stream.value.StreamException if the stream stopped before it could store its latest program
+     * @throws GraphNotFoundException if the stream does not exist
+     */
     public void resume() {
         takeOver(false, Optional.empty());
     }
@@ -147,6 +170,13 @@ public final class StreamHandle {
     /**
      * Resumes the stream like {@link #resume()}, and accepts any lost records that its sources report until the stream
      * has caught up. A later loss fails the stream again.
+     *
+     * <p>The stream keeps its state. For example, if Kafka retention has deleted unread records, reading continues at
+     * the earliest remaining record.
+     *
+     * @throws io.akkord.stream.value.StreamException if the stream stopped before it could store its latest program
+     * @throws GraphNotFoundException if the stream does not exist
+     * @see StreamOptions#acceptingDataLoss()
      */
     public void resumeAcceptingDataLoss() {
         takeOver(true, Optional.empty());
@@ -155,6 +185,13 @@ public final class StreamHandle {
     /**
      * Reprocesses the input from an earlier event time with the stream's stored program, sinks and options. See
      * {@link RecordStream#rewind} for the effects and restrictions.
+     *
+     * <p>This method needs a worker and blocks until the rewind is recorded, but does not wait for the reprocessing.
+     *
+     * @param time the event time from which results are emitted again
+     * @throws io.akkord.stream.value.StreamException if the stream has not reached that time, uses processing time, or
+     *     needs records that a source no longer has
+     * @throws GraphNotFoundException if the stream does not exist
      */
     public void rewind(Instant time) {
         takeOver(false, Optional.of(time));

@@ -50,6 +50,10 @@ public final class StreamOptions {
      * such as a Kafka partition or a file, is read by one task, and a single task writes to the sinks. If an existing
      * stream is started with a different parallelism, its state is redistributed first.
      *
+     * <p>The results do not depend on the parallelism. A topic with four partitions keeps at most four reading tasks
+     * busy, and a higher parallelism cannot compensate for a slow sink.
+     *
+     * @param parallelism the number of tasks per step, which is also the number of state partitions per operator
      * @throws IllegalArgumentException if the parallelism is not between 1 and 256
      */
     public StreamOptions withParallelism(int parallelism) {
@@ -68,6 +72,12 @@ public final class StreamOptions {
     /**
      * Sets the interval between micro-batches while records are arriving. The default is 200 ms, and the minimum is 100
      * ms. A stream with a backlog does not wait for the interval.
+     *
+     * <p>A longer interval increases latency, but needs fewer journal commits and sink transactions. An idle stream
+     * gradually polls its sources less often. Spark calls this setting the trigger interval.
+     *
+     * @param pause the batch interval, in whole milliseconds from 100 ms to 100 years
+     * @throws IllegalArgumentException if the duration is out of range or has a fraction of a millisecond
      */
     public StreamOptions every(Duration pause) {
         return with(draft -> draft.everyMillis = Millis.of("the batch interval", pause, 100));
@@ -80,6 +90,13 @@ public final class StreamOptions {
      * <p>The watermark stays this far behind the highest event time of the slowest split. A record is late if a
      * preceding record in its split is at least this far past the end of the record's window. A larger value drops
      * fewer records, but delays results.
+     *
+     * <p>For example, with 10 seconds, a window that ends at 09:01:00 closes when the slowest split reaches 09:01:10.
+     * This option corresponds to {@code forBoundedOutOfOrderness} in Flink.
+     *
+     * @param allowed a span of event time, in whole milliseconds from zero to 100 years
+     * @throws IllegalArgumentException if the duration is out of range or has a fraction of a millisecond
+     * @see #withDeadLetterSink
      */
     public StreamOptions withMaxOutOfOrderness(Duration allowed) {
         return with(draft -> draft.latenessMillis = Millis.of("the maximum out-of-orderness", allowed, 0));
@@ -95,6 +112,10 @@ public final class StreamOptions {
      * watermark of a split without unread records stays at most {@code lag} behind the clock. A record that takes
      * longer than {@code lag} to reach the source may be late. By default, the watermark follows the clock only for
      * records whose event time is the time of reading.
+     *
+     * @param lag the longest expected delivery delay, in whole milliseconds from zero to 100 years
+     * @throws IllegalArgumentException if the duration is out of range or has a fraction of a millisecond
+     * @see #withIdleness
      */
     public StreamOptions withMaxWatermarkLag(Duration lag) {
         return with(draft -> draft.maxLagMillis = Millis.of("the maximum watermark lag", lag, 0));
@@ -104,6 +125,13 @@ public final class StreamOptions {
      * Sets the idle timeout, which is the wall-clock time after which the watermark stops waiting for a split without
      * new records. The default is 30 seconds. The watermark always waits for splits with unread or blocked records, and
      * for unreachable sources.
+     *
+     * <p>A shorter timeout lets windows close sooner when one split is quiet, but that split's next records are more
+     * likely to be late.
+     *
+     * @param silence the timeout, in whole milliseconds from zero to 100 years
+     * @throws IllegalArgumentException if the duration is out of range or has a fraction of a millisecond
+     * @see #withMaxWatermarkLag
      */
     public StreamOptions withIdleness(Duration silence) {
         return with(draft -> draft.idleMillis = Millis.of("the idle timeout", silence, 0));
@@ -112,6 +140,11 @@ public final class StreamOptions {
     /**
      * Sets how far the event time of a record may be ahead of the clock. A record that is further ahead is a poison record,
      * because it would advance the watermark and make the following records late. The default is one hour.
+     *
+     * <p>A rejected record is accepted if you rewind the stream after the record's time has passed.
+     *
+     * @param most the permitted lead over the wall clock, in whole milliseconds from zero to 100 years
+     * @throws IllegalArgumentException if the duration is out of range or has a fraction of a millisecond
      */
     public StreamOptions withMaxClockSkew(Duration most) {
         return with(draft -> draft.aheadMillis = Millis.of("the maximum clock skew", most, 0));
@@ -125,6 +158,11 @@ public final class StreamOptions {
     /**
      * Makes the stream read all available records, close all windows, and finish permanently. Use this option to
      * process a fixed input or to drain a running stream. This option replaces {@link #availableNow()}.
+     *
+     * <p>All pending timers fire before the stream finishes. Starting a finished stream again is rejected if its
+     * sources have unread records, but the stream can still be rewound.
+     *
+     * @see StreamHandle#await()
      */
     public StreamOptions untilEnd() {
         return with(draft -> {
@@ -136,6 +174,11 @@ public final class StreamOptions {
     /**
      * Makes the stream read all available records and then pause, keeping its open windows and state for the next
      * start. Use this option for periodic jobs. This option replaces {@link #untilEnd()}.
+     *
+     * <p>Windows that the watermark has not yet closed are emitted by a later run. This option corresponds to
+     * {@code Trigger.AvailableNow} in Spark.
+     *
+     * @see StreamHandle#await()
      */
     public StreamOptions availableNow() {
         return with(draft -> {
@@ -156,6 +199,11 @@ public final class StreamOptions {
     /**
      * Discards the stored offsets and state of sources and operators that are no longer in the program. Without this
      * option, starting such a program is rejected.
+     *
+     * <p>Changing the size of a window or the interval of a join also requires this option, and the changed operator
+     * starts with empty state.
+     *
+     * @see KeyedStream#withStateName
      */
     public StreamOptions droppingUnusedState() {
         return with(draft -> draft.dropsUnusedState = true);
@@ -165,8 +213,19 @@ public final class StreamOptions {
      * Adds a sink for another branch of the stream, such as a side output. Sources and keyed operators that several
      * branches share run only once. Each sink receives each batch once, but no transaction spans the sinks.
      *
+     * <p>A sink that is added to an existing stream receives only subsequent records. One task writes to all sinks, so
+     * the slowest sink limits the throughput.
+     *
+     * <pre>{@code
+     * RecordStream<String> lines = Streams.in(akkord).text(Folder.of("logs"));
+     * RecordStream<String> errors = lines.filter(line -> line.contains("ERROR"));
+     * lines.start("logs", JsonFiles.in("all"),
+     *     StreamOptions.DEFAULT.withSink("errors", errors, JsonFiles.in("errors")));
+     * }</pre>
+     *
      * @param name identifies the sink across restarts; 1 to 20 letters, digits, dashes and underscores
      * @param records the branch to write
+     * @param sink receives the records of the branch
      * @throws IllegalArgumentException if the name is invalid, or if another sink has the same name, ignoring case
      */
     public <T> StreamOptions withSink(String name, RecordStream<T> records, Sink<? super T> sink) {
@@ -184,6 +243,11 @@ public final class StreamOptions {
      * Makes the stream count and skip poison records instead of failing. A poison record cannot be decoded, makes a
      * function throw, or has an event time too far in the future. Use {@link #withDeadLetterSink} to keep the skipped
      * records.
+     *
+     * <p>A failed connection does not make a record a poison record, and the batch is retried instead. An exception
+     * from the reduce function of a window still fails the stream.
+     *
+     * @see StreamStatus#poison()
      */
     public StreamOptions skippingPoison() {
         return with(draft -> draft.skipsPoison = true);
@@ -193,6 +257,11 @@ public final class StreamOptions {
      * Sets a sink for late records and for the poison records that {@link #skippingPoison()} skips. Each dead letter is
      * a {@link SetAside} with the record's origin and the reason for dropping it. By default, dropped records are
      * counted but not kept.
+     *
+     * <p>A dead letter contains the first 10,000 characters of the original record. Setting this sink does not enable
+     * skipping, so poison records still fail the stream without {@link #skippingPoison()}.
+     *
+     * @param sink receives the dead letters, replacing any dead letter sink that was set before
      */
     public StreamOptions withDeadLetterSink(Sink<? super SetAside> sink) {
         return with(draft -> draft.aside = Optional.of(sink));

@@ -26,7 +26,16 @@ public final class Windows {
         this.slideMillis = slideMillis;
     }
 
-    /** Returns consecutive, non-overlapping windows of a fixed size. */
+    /**
+     * Returns consecutive, non-overlapping windows of a fixed size.
+     *
+     * <p>Each record belongs to exactly one window. With a size of one minute, a record at 09:01:00 belongs to the
+     * window from 09:01 to 09:02. Changing the size for an existing stream requires
+     * {@link StreamOptions#droppingUnusedState()}, which discards the open windows.
+     *
+     * @param size the length of each window, in whole milliseconds from 1 ms to 100 years
+     * @throws IllegalArgumentException if the size is invalid
+     */
     public static Windows tumbling(Duration size) {
         return sliding(size, size);
     }
@@ -34,6 +43,9 @@ public final class Windows {
     /**
      * Returns fixed-size windows that start at a regular interval. A record counts toward every window that contains
      * its event time.
+     *
+     * <p>The number of results grows with the ratio of size to slide. With one-hour windows that start every five
+     * minutes, each record contributes to 12 windows. Kafka Streams calls these windows hopping windows.
      *
      * @param size the length of each window
      * @param every the slide, which is the time between the starts of consecutive windows
@@ -49,7 +61,16 @@ public final class Windows {
         return windows;
     }
 
-    /** Returns session windows, which end when a key has had no record for the given gap of event time. */
+    /**
+     * Returns session windows, which end when a key has had no record for the given gap of event time.
+     *
+     * <p>A session starts at its first record and ends one gap after its last record. Sessions have no maximum length,
+     * so a key that never pauses produces no result while the stream runs. A record that belongs to a closed session is
+     * late and does not reopen the session.
+     *
+     * @param gap the period of inactivity, in whole milliseconds from 1 ms to 100 years
+     * @throws IllegalArgumentException if the gap is invalid
+     */
     public static Windows sessions(Duration gap) {
         return new Windows(Millis.of("the gap", gap, 1), 0);
     }

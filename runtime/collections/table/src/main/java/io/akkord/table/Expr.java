@@ -73,17 +73,32 @@ public final class Expr {
         return new Expr(sql, column, form == Form.TEXT ? Form.OTHER : form);
     }
 
-    /** Returns the sum of this expression and another expression or value. */
+    /**
+     * Returns the sum of this expression and another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr plus(Object other) {
         return binary("+", other);
     }
 
-    /** Returns this expression minus another expression or value. */
+    /**
+     * Returns this expression minus another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr minus(Object other) {
         return binary("-", other);
     }
 
-    /** Returns the product of this expression and another expression or value. */
+    /**
+     * Returns the product of this expression and another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr times(Object other) {
         return binary("*", other);
     }
@@ -91,12 +106,20 @@ public final class Expr {
     /**
      * Returns this expression divided by another expression or value. The result keeps its fractional part even if both
      * operands are integers.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
      */
     public Expr dividedBy(Object other) {
         return binary("/", other);
     }
 
-    /** Returns the remainder of dividing this expression by another expression or value. */
+    /**
+     * Returns the remainder of dividing this expression by another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr mod(Object other) {
         return binary("%", other);
     }
@@ -104,32 +127,63 @@ public final class Expr {
     /**
      * Tests whether this expression equals another expression or value. As in all comparisons, the result is NULL if
      * either side is NULL.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
      */
     public Expr eq(Object other) {
         return binary("=", other);
     }
 
-    /** Tests whether this expression differs from another expression or value. */
+    /**
+     * Tests whether this expression differs from another expression or value.
+     *
+     * <p>The result is NULL if either side is NULL, so a filter with this condition also drops rows with NULL. To keep
+     * those rows, negate {@link #isSameAs} with {@link Exprs#not}.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr ne(Object other) {
         return binary("<>", other);
     }
 
-    /** Tests whether this expression is less than another expression or value. */
+    /**
+     * Tests whether this expression is less than another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr lt(Object other) {
         return binary("<", other);
     }
 
-    /** Tests whether this expression is less than or equal to another expression or value. */
+    /**
+     * Tests whether this expression is less than or equal to another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr le(Object other) {
         return binary("<=", other);
     }
 
-    /** Tests whether this expression is greater than another expression or value. */
+    /**
+     * Tests whether this expression is greater than another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr gt(Object other) {
         return binary(">", other);
     }
 
-    /** Tests whether this expression is greater than or equal to another expression or value. */
+    /**
+     * Tests whether this expression is greater than or equal to another expression or value.
+     *
+     * @param other an expression or a literal value; a string is a literal, not a column name
+     * @throws TableException if the operand is a Java {@code null}
+     */
     public Expr ge(Object other) {
         return binary(">=", other);
     }
@@ -137,17 +191,27 @@ public final class Expr {
     /**
      * Tests whether this expression matches a SQL LIKE pattern, in which {@code %} matches any sequence of characters
      * and {@code _} matches a single character.
+     *
+     * @param other a case-sensitive pattern that must match the entire string, so use {@code %tea%} to find a substring
      */
     public Expr like(Object other) {
         return binary("LIKE", other);
     }
 
-    /** Returns a condition that is true if both this condition and the other condition are true. */
+    /**
+     * Returns a condition that is true if both this condition and the other condition are true.
+     *
+     * @param other a Boolean expression; as in SQL, false AND NULL is false, whereas true AND NULL is NULL
+     */
     public Expr and(Expr other) {
         return binary("AND", other);
     }
 
-    /** Returns a condition that is true if this condition or the other condition is true. */
+    /**
+     * Returns a condition that is true if this condition or the other condition is true.
+     *
+     * @param other a Boolean expression; as in SQL, true OR NULL is true, whereas false OR NULL is NULL
+     */
     public Expr or(Expr other) {
         return binary("OR", other);
     }
@@ -175,7 +239,11 @@ public final class Expr {
         return composed("{0} BETWEEN {1} AND {2}", this, least, greatest);
     }
 
-    /** Tests whether this expression equals any of the given values. */
+    /**
+     * Tests whether this expression equals any of the given values.
+     *
+     * @param values the values to compare with; without values the result is false, and NULL never matches
+     */
     public Expr in(Object... values) {
         return in(Arrays.asList(values));
     }
@@ -206,6 +274,9 @@ public final class Expr {
     /**
      * Converts this expression to another type. The column keeps its name.
      *
+     * <p>A value that cannot be converted fails the query. To get NULL instead, use {@code try_cast} in
+     * {@link Exprs#expr}.
+     *
      * @param type a SQL type, such as {@code DECIMAL(12,2)}
      */
     public Expr cast(String type) {
@@ -220,6 +291,11 @@ public final class Expr {
     /**
      * Restricts this aggregate to the rows that meet a condition, like {@code FILTER (WHERE ...)} in SQL.
      *
+     * <pre>{@code
+     * Expr teaSales = Exprs.sum("price").filter(Exprs.col("item").eq("tea")).as("tea");
+     * }</pre>
+     *
+     * @param condition selects the rows for this aggregate only, without affecting other aggregates of the query
      * @throws TableException if this expression is not a single function call
      */
     public Expr filter(Expr condition) {
@@ -229,6 +305,15 @@ public final class Expr {
     /**
      * Evaluates this aggregate or window function for each row, over the rows in that row's window.
      *
+     * <p>Unlike grouping, a window function keeps every input row. Call {@link #filter} before this method if you need
+     * both.
+     *
+     * <pre>{@code
+     * Expr rankInCity = Exprs.rank().over(Exprs.by("city").orderBy("price desc"));
+     * Expr lastThree = Exprs.sum("price").over(Exprs.by().orderBy("day").rows(2, 0));
+     * }</pre>
+     *
+     * @param window the partitioning, order and frame, created with {@link Exprs#by}
      * @throws TableException if this expression is not a single function call
      */
     public Expr over(Window window) {

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class Exprs {
     private Exprs() {}
 
-    /** Refers to a column by name. The name may contain any characters and must not be quoted. */
+    /**
+     * Refers to a column by name. The name may contain any characters and must not be quoted.
+     *
+     * @param name the column name, matched without regard to ASCII case; a dot is part of the name, so use
+     *     {@link Expr#field} for a field of a struct
+     */
     public static Expr col(String name) {
         return new Expr(BoundSql.of(Sql.name(name)), name, Expr.Form.TEXT);
     }
@@ -38,6 +43,7 @@ public final class Exprs {
     /**
      * Creates an expression from SQL, such as {@code expr("price * {0}", rate)}.
      *
+     * @param sql an expression in DuckDB's dialect
      * @param arguments the values, expressions or Java functions for the placeholders, as in
      *     {@link Tables#sql(String, Object...)}; tables are not allowed
      * @throws io.akkord.table.schema.TableException if a placeholder has no argument, or an argument is unused
@@ -53,6 +59,9 @@ public final class Exprs {
     /**
      * Calls any DuckDB function, as in {@code call("round", col("price"), 2)}.
      *
+     * <p>A string argument is a literal, so wrap column names in {@link #col}.
+     *
+     * @param function the name of a scalar, aggregate or window function, which is checked when the query is planned
      * @param arguments expressions or literal values
      */
     public static Expr call(String function, @Nullable Object... arguments) {
@@ -68,6 +77,12 @@ public final class Exprs {
     /**
      * Chooses between two expressions or values, like {@code CASE WHEN} in SQL.
      *
+     * <pre>{@code
+     * Expr price = Exprs.col("price");
+     * Expr band = Exprs.when(price.lt(5), "low", Exprs.when(price.lt(20), "medium", "high"));
+     * }</pre>
+     *
+     * @param condition a Boolean expression; nest calls to test several conditions in order
      * @param then the result if the condition is true
      * @param otherwise the result if the condition is false or NULL
      */
@@ -90,7 +105,13 @@ public final class Exprs {
         return call("count", values);
     }
 
-    /** Computes the sum of a column. */
+    /**
+     * Computes the sum of a column.
+     *
+     * <p>NULL values are ignored, and the result is NULL for a group without any other values.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     */
     public static Expr sum(String column) {
         return sum(col(column));
     }
@@ -100,7 +121,13 @@ public final class Exprs {
         return call("sum", values);
     }
 
-    /** Computes the arithmetic mean of a column. */
+    /**
+     * Computes the arithmetic mean of a column.
+     *
+     * <p>NULL values are ignored, and the result is NULL for a group without any other values.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     */
     public static Expr avg(String column) {
         return avg(col(column));
     }
@@ -110,7 +137,13 @@ public final class Exprs {
         return call("avg", values);
     }
 
-    /** Computes the minimum of a column. */
+    /**
+     * Computes the minimum of a column.
+     *
+     * <p>NULL values are ignored, and the result is NULL for a group without any other values.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     */
     public static Expr min(String column) {
         return min(col(column));
     }
@@ -120,7 +153,13 @@ public final class Exprs {
         return call("min", values);
     }
 
-    /** Computes the maximum of a column. */
+    /**
+     * Computes the maximum of a column.
+     *
+     * <p>NULL values are ignored, and the result is NULL for a group without any other values.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     */
     public static Expr max(String column) {
         return max(col(column));
     }
@@ -140,7 +179,13 @@ public final class Exprs {
         return call("median", values);
     }
 
-    /** Computes the sample standard deviation of a column. */
+    /**
+     * Computes the sample standard deviation of a column.
+     *
+     * <p>The variance is computed with the divisor n - 1, so the result is NULL for fewer than two non-NULL values.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     */
     public static Expr stddev(String column) {
         return stddev(col(column));
     }
@@ -170,7 +215,12 @@ public final class Exprs {
         return call("dense_rank");
     }
 
-    /** Numbers the rows of a window, starting at 1. Apply this function with {@link Expr#over}. */
+    /**
+     * Numbers the rows of a window, starting at 1. Apply this function with {@link Expr#over}.
+     *
+     * <p>Tied rows are numbered in unspecified order. For a repeatable result, include a unique column in the window's
+     * order.
+     */
     public static Expr rowNumber() {
         return call("row_number");
     }
@@ -178,6 +228,11 @@ public final class Exprs {
     /**
      * Returns the value of a column the given number of rows before the current row, or NULL if the window has no such
      * row.
+     *
+     * <p>Apply this function with {@link Expr#over} to a window that has an order.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     * @param rows the distance in the window's order, where 1 is the adjacent row
      */
     public static Expr lag(String column, int rows) {
         return call("lag", col(column), rows);
@@ -186,6 +241,11 @@ public final class Exprs {
     /**
      * Returns the value of a column the given number of rows after the current row, or NULL if the window has no such
      * row.
+     *
+     * <p>Apply this function with {@link Expr#over} to a window that has an order.
+     *
+     * @param column an unquoted column name, not a SQL expression
+     * @param rows the distance in the window's order, where 1 is the adjacent row
      */
     public static Expr lead(String column, int rows) {
         return call("lead", col(column), rows);

@@ -71,7 +71,19 @@ public sealed class Table extends TableActions permits CachedTable {
         return new Table(runner.named(Optional.of(GraphId.of(graph).value())), relation, heading);
     }
 
-    /** Returns the rows for which a condition is true. Rows for which it is false or NULL are dropped. */
+    /**
+     * Returns the rows for which a condition is true. Rows for which it is false or NULL are dropped.
+     *
+     * <p>For Parquet files and databases, simple comparisons are pushed down so that less data is read. Polars calls
+     * this operation {@code filter}.
+     *
+     * <pre>{@code
+     * Table sales = Tables.in(akkord).csv("sales.csv");
+     * sales.where(Exprs.col("item").in("tea", "jam").and(Exprs.col("price").gt(2))).show();
+     * }</pre>
+     *
+     * @param condition a Boolean expression over the columns of this table
+     */
     public Table where(Expr condition) {
         return sameColumns(BoundSql.of(" WHERE ", BoundSql.argument(condition)));
     }
@@ -79,18 +91,35 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the rows that meet a SQL condition, as in {@code where("price > {0}", 3)}.
      *
+     * <p>Rows for which the condition is NULL are dropped. Values are bound as parameters, so do not put quotes around
+     * a placeholder.
+     *
+     * @param sql a Boolean expression in DuckDB's dialect, without the keyword {@code WHERE}
      * @param arguments the placeholder arguments, as for {@link Exprs#expr}
+     * @throws TableException if a placeholder has no argument, or an argument is unused
      */
     public Table where(String sql, @Nullable Object... arguments) {
         return where(Exprs.expr(sql, arguments));
     }
 
-    /** Returns a table with only the named columns, in the given order. At least one column is required. */
+    /**
+     * Returns a table with only the named columns, in the given order. At least one column is required.
+     *
+     * <p>A missing column is reported when the query is planned, not by this method.
+     *
+     * @param columns unquoted column names; for computed columns, use {@link #select(Expr...)}
+     * @throws TableException if no column is given
+     */
     public Table select(String... columns) {
         return select(Exprs.columns(columns), "");
     }
 
-    /** Returns a table whose columns are the given expressions. Name a column with {@link Expr#as}. */
+    /**
+     * Returns a table whose columns are the given expressions. Name a column with {@link Expr#as}.
+     *
+     * @param columns the result columns in order; to keep the existing columns too, use {@link #with(String, Expr)}
+     * @throws TableException if no column is given
+     */
     public Table select(Expr... columns) {
         return select(List.of(columns), "");
     }
@@ -98,6 +127,16 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns a table with a computed column. The column replaces an existing column of the same name, or is appended
      * otherwise.
+     *
+     * <p>A replaced column keeps its position. This method may block while a worker determines the column names. Spark
+     * calls this operation {@code withColumn}.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").with("gross", Exprs.col("price").times(1.19)).show();
+     * }</pre>
+     *
+     * @param column the name of the result column, compared with existing names without regard to ASCII case
+     * @param value an expression over the existing columns, including the column that it replaces
      */
     public Table with(String column, Expr value) {
         int index = Names.indexOf(column, columns());
@@ -113,7 +152,10 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Adds or replaces a column using a SQL expression, as in {@code with("year", "year(day)")}.
      *
+     * @param column the name of the result column, compared with existing names without regard to ASCII case
+     * @param sql an expression in DuckDB's dialect, which can refer to the existing columns
      * @param arguments the placeholder arguments, as for {@link Exprs#expr}
+     * @throws TableException if a placeholder has no argument, or an argument is unused
      */
     public Table with(String column, String sql, @Nullable Object... arguments) {
         return with(column, Exprs.expr(sql, arguments));
@@ -122,6 +164,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns a table without the named columns.
      *
+     * @param columns unquoted column names, matched without regard to ASCII case
      * @throws TableException if a column does not exist, or no column would remain
      */
     public Table drop(String... columns) {
@@ -140,27 +183,69 @@ public sealed class Table extends TableActions permits CachedTable {
         return edited(all -> all.set(indexOf(column), Exprs.col(column).as(name)));
     }
 
-    /** Groups the rows by the named columns. Call {@link Grouped#agg} on the result to aggregate each group. */
+    /**
+     * Groups the rows by the named columns. Call {@link Grouped#agg} on the result to aggregate each group.
+     *
+     * <p>Rows with a NULL key form a group of their own, and the order of the groups is unspecified. Without keys, all
+     * rows form one group.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").groupBy("city").agg(Exprs.sum("price").as("total")).show();
+     * }</pre>
+     *
+     * @param columns the key columns, which come first in the aggregated table
+     */
     public Grouped groupBy(String... columns) {
         return new Grouped(this, Exprs.columns(columns));
     }
 
-    /** Groups the rows by the values of the given expressions. */
+    /**
+     * Groups the rows by the values of the given expressions.
+     *
+     * <p>Rows with a NULL key form a group of their own, and the order of the groups is unspecified. Without keys, all
+     * rows form one group.
+     *
+     * @param keys the key expressions, which come first in the aggregated table and can be named with {@link Expr#as}
+     */
     public Grouped groupBy(Expr... keys) {
         return new Grouped(this, List.of(keys));
     }
 
-    /** Returns a table with a single row, which holds the given aggregates over all rows. */
+    /**
+     * Returns a table with a single row, which holds the given aggregates over all rows.
+     *
+     * <p>An empty table also produces one row, in which counts are zero and aggregates such as {@code sum} are NULL.
+     *
+     * @param aggregates one expression per result column, such as {@link Exprs#count()}
+     * @throws TableException if no aggregate is given
+     */
     public Table agg(Expr... aggregates) {
         return new Grouped(this, List.of()).agg(aggregates);
     }
 
-    /** Returns the inner join on key columns that have the same names in both tables. */
+    /**
+     * Returns the inner join on key columns that have the same names in both tables.
+     *
+     * <p>Each key appears once in the result, as with {@code USING} in SQL. NULL keys never match, and a row with
+     * several matches appears once per match. The row order is unspecified.
+     *
+     * @param right the right side of the join
+     * @param key the first key column
+     * @param more the remaining columns of a composite key
+     * @throws TableException if a key column is missing, or two keys have incompatible types
+     * @see #join(Table, JoinOn, JoinKind)
+     */
     public Table join(Table right, String key, String... more) {
         return join(right, Exprs.using(key, more));
     }
 
-    /** Returns the inner join on a condition. See {@link #join(Table, JoinOn, JoinKind)} for the result columns. */
+    /**
+     * Returns the inner join on a condition. See {@link #join(Table, JoinOn, JoinKind)} for the result columns.
+     *
+     * @param right the right side of the join
+     * @param on a condition from {@link Exprs#using}, {@link Exprs#on(String, String)} or {@link Exprs#on(Expr)}
+     * @throws TableException if a key column is missing, or two keys have incompatible types
+     */
     public Table join(Table right, JoinOn on) {
         return join(right, on, JoinKind.INNER);
     }
@@ -172,19 +257,32 @@ public sealed class Table extends TableActions permits CachedTable {
      * both tables appears once. Any other right column whose name is already in use gets the suffix {@code _right}.
      * Semi and anti joins return only the left columns. NULL keys never match, and the row order is unspecified.
      *
+     * <p>In a right or full join, a shared key column holds the right table's value for rows that have no left match.
+     * This method may block while a worker inspects both schemas, but joins no rows until an action runs.
+     *
      * <pre>{@code
      * Tables tables = Tables.in(akkord);
      * Table cities = tables.csv("cities.csv");
      * tables.csv("sales.csv").join(cities, Exprs.on("city", "name"), JoinKind.LEFT).show();
      * }</pre>
      *
+     * @param right the right side of the join
+     * @param on a condition from {@link Exprs#using}, {@link Exprs#on(String, String)} or {@link Exprs#on(Expr)}
+     * @param kind the join type, which determines whether unmatched rows are kept
      * @throws TableException if a key column is missing, or two keys have incompatible types, such as string and number
      */
     public Table join(Table right, JoinOn on, JoinKind kind) {
         return new TablePair(this, right).join(on, kind);
     }
 
-    /** Returns the Cartesian product, which pairs every row of this table with every row of the other table. */
+    /**
+     * Returns the Cartesian product, which pairs every row of this table with every row of the other table.
+     *
+     * <p>The number of result rows is the product of the two row counts. A right column whose name is already in use
+     * gets the suffix {@code _right}.
+     *
+     * @param right the right side of the join
+     */
     public Table crossJoin(Table right) {
         return join(right, JoinOn.ALWAYS);
     }
@@ -192,27 +290,64 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the rows of this table followed by the rows of the other table, including duplicates. All set operations
      * match columns by name.
+     *
+     * <p>Spark calls this operation {@code unionByName}. Missing columns are not filled with NULL.
+     *
+     * @param other a table with the same column names, in any order
+     * @return a lazy table with the column order of this table
+     * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
      */
     public Table unionAll(Table other) {
         return new TablePair(this, other).combine("UNION ALL");
     }
 
-    /** Returns the distinct rows that occur in either table. Columns are matched by name. */
+    /**
+     * Returns the distinct rows that occur in either table. Columns are matched by name.
+     *
+     * <p>Unlike {@code union} in Spark, this method removes duplicates. Use the cheaper {@link #unionAll} to keep them.
+     *
+     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     *
+     * @param other a table with the same column names, in any order
+     * @return a lazy table with the column order of this table
+     * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
+     */
     public Table union(Table other) {
         return new TablePair(this, other).combine("UNION");
     }
 
-    /** Returns the distinct rows that occur in both tables. Columns are matched by name. */
+    /**
+     * Returns the distinct rows that occur in both tables. Columns are matched by name.
+     *
+     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     *
+     * @param other a table with the same column names, in any order
+     * @return a lazy table with the column order of this table
+     * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
+     */
     public Table intersect(Table other) {
         return new TablePair(this, other).combine("INTERSECT");
     }
 
-    /** Returns the distinct rows of this table that do not occur in the other table. Columns are matched by name. */
+    /**
+     * Returns the distinct rows of this table that do not occur in the other table. Columns are matched by name.
+     *
+     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     *
+     * @param other a table with the same column names, in any order
+     * @return a lazy table with the column order of this table
+     * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
+     */
     public Table except(Table other) {
         return new TablePair(this, other).combine("EXCEPT");
     }
 
-    /** Returns a table without duplicate rows, in unspecified order. */
+    /**
+     * Returns a table without duplicate rows, in unspecified order.
+     *
+     * <p>All columns are compared, and two NULL values count as equal. To keep one row per key instead, number each
+     * key's rows with {@link Exprs#rowNumber()} and filter on that number.
+     */
     public Table distinct() {
         return new Table(runner, query(BoundSql.of("DISTINCT *"), "", ColumnUse.ANY), heading);
     }
@@ -220,7 +355,11 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Sorts the rows by the named columns, with NULL last.
      *
+     * <p>Later keys break ties in earlier keys, as in {@code orderBy("city", "price desc")}. The order of rows that tie
+     * in all keys is unspecified. To sort by an expression or place NULL first, use {@link #orderBy(SortOrder...)}.
+     *
      * @param keys column names, each optionally followed by {@code asc} (the default) or {@code desc}
+     * @see #top
      */
     public Table orderBy(String... keys) {
         return orderBy(SortOrder.parse(keys));
@@ -229,6 +368,9 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Sorts the rows by the given keys. Later filters, limits and computed columns preserve the order, unless they use
      * a window function. The order of tied rows is unspecified.
+     *
+     * @param keys the sort keys, most significant first; NULL sorts last unless {@link SortOrder#nullsFirst()} is set
+     * @see #top
      */
     public Table orderBy(SortOrder... keys) {
         return sameColumns(SortOrder.clause(List.of(keys)));
@@ -237,6 +379,10 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns a table with at most the given number of rows, taken from the start of this table.
      *
+     * <p>After an operation with unspecified row order, such as a join, sort first to get a repeatable result. Unlike
+     * {@link TableActions#head}, this method does not run the query.
+     *
+     * @param rows the maximum number of rows; zero returns an empty table with the same columns
      * @throws IllegalArgumentException if the number is negative
      */
     public Table limit(long rows) {
@@ -246,6 +392,14 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the first rows in the given order, without sorting the entire table.
      *
+     * <p>If rows tie at the limit, it is unspecified which of the tied rows are kept.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").top(10, Exprs.desc("price")).show();
+     * }</pre>
+     *
+     * @param rows the maximum number of rows, which ties do not increase
+     * @param keys the sort keys, most significant first; without keys, this method is equivalent to {@link #limit}
      * @throws IllegalArgumentException if the number of rows is negative
      */
     public Table top(long rows, SortOrder... keys) {
@@ -255,7 +409,11 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns a random sample of the rows. The same seed selects the same rows as long as the partitions are unchanged.
      *
+     * <p>Rows are drawn independently and without replacement, so the size of the sample is approximate. Sampling needs
+     * no shuffle, but does not skip any partitions of the input.
+     *
      * @param fraction the probability of keeping each row
+     * @param seed any number; use different seeds for different samples
      * @throws IllegalArgumentException if the fraction is not between 0 and 1
      */
     public Table sample(double fraction, long seed) {

@@ -39,6 +39,12 @@ public abstract sealed class TableActions permits Table {
     /**
      * Returns the names and SQL types of the columns. The schema is determined on first use and then cached in this
      * object.
+     *
+     * <p>The first call may block while a worker samples text files or reads Parquet footers. Create a new table to see
+     * the schema of files that have changed since then.
+     *
+     * @return the columns in table order
+     * @throws TableException if the query is invalid or a source cannot be read
      */
     public List<Column> schema() {
         return heading.columns(() -> runner.unnamed().plan(relation).columns());
@@ -70,6 +76,9 @@ public abstract sealed class TableActions permits Table {
      *
      * <p>The columns are {@code scan_id}, {@code file_id}, {@code file}, {@code line}, {@code column_name},
      * {@code error_type}, {@code csv_line} and {@code error_message}.
+     *
+     * <p>Akkord keeps about 1 MB of rejected rows per source and reads the rest from the input files again, so export
+     * the rejected rows before you replace the files.
      */
     public Table rejects() {
         Runner unnamed = runner.unnamed();
@@ -79,6 +88,11 @@ public abstract sealed class TableActions permits Table {
     /**
      * Returns the query plan without running the query. The plan lists the sources and stages, with their SQL and their
      * estimated rows and bytes.
+     *
+     * <p>Planning inspects the sources, so this method blocks and the files must exist.
+     *
+     * @throws TableException if the query is invalid or a source cannot be read
+     * @see #explainAnalyze()
      */
     public String explain() {
         return runner.unnamed().plan(relation).explain();
@@ -100,7 +114,14 @@ public abstract sealed class TableActions permits Table {
         return query.explain(unnamed.compute(query.analysis()));
     }
 
-    /** Runs the query and returns the number of rows. */
+    /**
+     * Runs the query and returns the number of rows.
+     *
+     * <p>The rows are counted on the workers, and each call runs the query again. Use {@link #cache()} if several
+     * actions need the result of an expensive query.
+     *
+     * @throws TableException if the query fails
+     */
     public long count() {
         return runner.compute(tasks().count());
     }
@@ -108,7 +129,11 @@ public abstract sealed class TableActions permits Table {
     /**
      * Runs the query and returns all rows. For large results, use {@link #stream()}.
      *
+     * <p>The entire result is held in this program's heap, and may occupy 256 MiB by default. Spark calls this action
+     * {@code collect}.
+     *
      * @throws TableException if the result exceeds the limit of {@link Tables#withResultBytes}
+     * @see #toList
      */
     public List<Row> rows() {
         Query query = plan();
@@ -130,6 +155,8 @@ public abstract sealed class TableActions permits Table {
      * }</pre>
      *
      * @param type a record class, or the value type if the table has a single column
+     * @return an unmodifiable list, which contains {@code null} for NULL if a single column is read as a type such as
+     *     {@code String}
      * @throws TableException if a component has no column, a value does not fit, or the result exceeds the limit of
      *     {@link Tables#withResultBytes}
      */
@@ -160,6 +187,12 @@ public abstract sealed class TableActions permits Table {
     /**
      * Streams the rows like {@link #stream()} and converts them to records like {@link #toList}. The caller must close
      * the stream.
+     *
+     * <p>Values are converted as the stream is consumed, so a value that does not fit fails the stream's terminal
+     * operation.
+     *
+     * @param type a record class, or the value type if the table has a single column
+     * @throws TableException if the query fails, or a component has no column
      */
     public <T> Stream<T> stream(Class<T> type) {
         Query query = plan();
@@ -170,24 +203,49 @@ public abstract sealed class TableActions permits Table {
     /**
      * Returns at most the given number of rows from the start of the table. Reading stops once there are enough rows,
      * unless the first row depends on all partitions, as it does after a sort.
+     *
+     * @param rows the maximum number of rows, which may be zero
+     * @throws IllegalArgumentException if the number is negative
+     * @throws TableException if the query fails
+     * @see Table#limit
      */
     public List<Row> head(int rows) {
         return FirstRows.of(self(), rowCount(rows)).rows();
     }
 
-    /** Formats at most the given number of rows as aligned text. The last line reports whether more rows exist. */
+    /**
+     * Formats at most the given number of rows as aligned text. The last line reports whether more rows exist.
+     *
+     * <p>Like {@link #head}, this method runs the query and reads only the partitions that it needs. Instants are shown
+     * in the zone of {@link Tables#withTimeZone}, which is UTC by default.
+     *
+     * @param rows the maximum number of rows, which may be zero
+     * @throws IllegalArgumentException if the number is negative
+     * @throws TableException if the query fails
+     */
     public String toText(int rows) {
         FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
         return RowFormatter.of(
                 head.columns(), head.rows(), rows, runner.context().zone());
     }
 
-    /** Prints the first 20 rows to standard output. */
+    /**
+     * Prints the first 20 rows to standard output.
+     *
+     * <p>Like {@link #head}, this method runs the query and reads only the partitions that it needs. Instants are shown
+     * in the zone of {@link Tables#withTimeZone}, which is UTC by default.
+     */
     public void show() {
         show(SHOWN_ROWS);
     }
 
-    /** Prints at most the given number of rows to standard output, in the format of {@link #toText}. */
+    /**
+     * Prints at most the given number of rows to standard output, in the format of {@link #toText}.
+     *
+     * @param rows the maximum number of rows, which may be zero
+     * @throws IllegalArgumentException if the number is negative
+     * @throws TableException if the query fails
+     */
     public void show(int rows) {
         System.out.println(toText(rows));
     }
@@ -195,6 +253,9 @@ public abstract sealed class TableActions permits Table {
     /**
      * Converts this table to a bag of records, which remain on the workers. The conversion follows the rules of
      * {@link #toList}. The query is planned immediately, but runs only when an action computes the bag.
+     *
+     * @param type a record class, or the value type if the table has a single column
+     * @see Tables#of(Bag, Class)
      */
     public <T> Bag<T> toBag(Class<T> type) {
         return Bags.in(runner.session()).fromPartitions(tasks().partitions(type));
@@ -203,6 +264,19 @@ public abstract sealed class TableActions permits Table {
     /**
      * Computes the rows immediately and stores them durably until the returned table is closed. If this table is
      * {@linkplain Table#named named}, a later run of the program reuses the stored rows.
+     *
+     * <p>Unlike {@code cache} in Spark, this method blocks until all rows are computed, and only queries on the
+     * returned table use the stored rows. Later changes to the sources do not affect the returned table.
+     *
+     * <pre>{@code
+     * try (CachedTable sales = Tables.in(akkord).csv("sales.csv").cache()) {
+     *     System.out.println(sales.count());
+     *     sales.describe().show();
+     * }
+     * }</pre>
+     *
+     * @return a table that the caller must close to release the stored rows
+     * @throws TableException if the query fails
      */
     public CachedTable cache() {
         return CachedTable.of(runner, plan());

@@ -58,6 +58,10 @@ public final class TableWriter {
     /**
      * Returns a writer that replaces everything at the destination, which may be the table's own source. By default, a
      * destination that is already in use is rejected.
+     *
+     * <p>With {@link #partitionBy}, all subdirectories are replaced, including those for which the table has no rows.
+     * There is no append mode. To add or replace one partition, drop the partition columns and write to that
+     * partition's subdirectory, such as {@code sales/city=Ulm}.
      */
     public TableWriter overwrite() {
         return new TableWriter(table, true, keys, escapesFormulas);
@@ -67,6 +71,12 @@ public final class TableWriter {
      * Returns a writer that divides the rows into Hive-style subdirectories named {@code column=value}. The partition
      * columns are not stored in the files, and at least one other column must remain. Single-file output cannot be
      * partitioned.
+     *
+     * <p>When Akkord reads the directory, it restores the partition columns from the paths. Each distinct combination
+     * of values needs at least one file, so choose columns with few distinct values.
+     *
+     * @param columns the partition columns, outermost directory first, replacing those of an earlier call
+     * @throws TableException if a column is listed twice; a missing column is reported when the table is written
      */
     public TableWriter partitionBy(String... columns) {
         return new TableWriter(table, overwrites, Names.requireDistinct(List.of(columns)), escapesFormulas);
@@ -88,9 +98,13 @@ public final class TableWriter {
      * Runs the query and writes a directory with one Parquet file per partition. The workers write the files in
      * parallel, and this method blocks until the output is committed.
      *
+     * <p>Parquet is the only output format that preserves all column types. To make the write resumable after a crash,
+     * call {@link Table#named} before {@code write()}.
+     *
      * @param folder the path or URL of the directory, which {@code akkord.files.allow} must permit on the workers
      * @return the files that were written
      * @throws TableException if the query fails, or the directory is not empty and {@link #overwrite} was not called
+     * @see #file
      */
     public List<StoredFile> parquet(String folder) {
         return table.runner.compute(task(OutputFormat.PARQUET, folder));
@@ -98,6 +112,13 @@ public final class TableWriter {
 
     /**
      * Writes a directory of CSV files, each with a header row, and returns the files. See {@link #parquet} for details.
+     *
+     * <p>The files are comma-separated and encoded as UTF-8. CSV does not preserve all types: for example, lists and
+     * structs are read back as strings.
+     *
+     * @param folder the path or URL of the directory, which {@code akkord.files.allow} must permit on the workers
+     * @throws TableException if the query fails, or the directory is not empty and {@link #overwrite} was not called
+     * @see #escapeFormulas()
      */
     public List<StoredFile> csv(String folder) {
         return table.runner.compute(task(OutputFormat.CSV, folder));
@@ -106,6 +127,11 @@ public final class TableWriter {
     /**
      * Writes a directory of JSON Lines files, with one object per line, and returns the files. See {@link #parquet} for
      * details.
+     *
+     * <p>The files have the extension {@code .jsonl}. NaN and infinities are written as strings.
+     *
+     * @param folder the path or URL of the directory, which {@code akkord.files.allow} must permit on the workers
+     * @throws TableException if the query fails, or the directory is not empty and {@link #overwrite} was not called
      */
     public List<StoredFile> json(String folder) {
         return table.runner.compute(task(OutputFormat.JSON, folder));
@@ -140,6 +166,11 @@ public final class TableWriter {
      * {@linkplain OutputFormat#ofName file extension} selects the format and the compression. A {@code .json} file
      * contains one array. The size limit of {@link #to} applies.
      *
+     * <p>All output passes through this program, so prefer {@link #parquet} for large results. This method cannot be
+     * combined with {@link #partitionBy}.
+     *
+     * @param url a path or URL that ends in {@code .parquet}, {@code .csv}, {@code .tsv}, {@code .json}, {@code .jsonl}
+     *     or {@code .ndjson}; text formats may add {@code .gz}, {@code .zst}, {@code .bz2} or {@code .xz}
      * @return the number of rows written
      * @throws TableException if the file cannot be written, or exists and {@link #overwrite} was not called
      */
@@ -173,8 +204,11 @@ public final class TableWriter {
      * Computes all rows and then writes them to an output stream as the contents of one file. Text formats are fetched
      * one partition at a time. Parquet is fetched as a single result of at most 1 TiB.
      *
+     * @param format the file format; JSON is written as one object per line
      * @param out the destination, which this method does not close
      * @return the number of rows written
+     * @throws IOException if writing to the stream fails
+     * @throws TableException if the query fails, or {@link #partitionBy} was called
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
         return write(format, false, CsvOutput.Target.STREAM, out);

@@ -83,6 +83,10 @@ public final class Tables {
      * Returns a copy in which each task reads about the given number of uncompressed bytes. Smaller partitions increase
      * parallelism. The default is 64 MiB.
      *
+     * <p>Parquet files are split at row groups, and text files at row boundaries. A compressed text file or a single
+     * JSON array is read by one task regardless of this setting.
+     *
+     * @param bytes the target partition size for tables that the returned instance creates
      * @throws IllegalArgumentException if the size is not positive
      */
     public Tables withPartitionBytes(long bytes) {
@@ -93,7 +97,9 @@ public final class Tables {
      * Returns a copy with another limit on the heap that a collected result may occupy in this program. Larger results
      * are rejected. The default is 256 MiB.
      *
+     * @param bytes the limit for actions such as {@link TableActions#rows()} and {@link TableActions#toList}
      * @throws IllegalArgumentException if the size is not positive
+     * @see TableActions#stream()
      */
     public Tables withResultBytes(long bytes) {
         return new Tables(runner.sized(runner.partitionBytes(), positive(bytes)));
@@ -144,13 +150,28 @@ public final class Tables {
      * Returns a lazy table that reads Parquet files. Queries fetch only the columns they need and skip row groups that
      * cannot match their filters.
      *
+     * <p>The columns of several files are matched by name, and directories named {@code key=value} below the given
+     * location become columns. By default, the query fails if two files have different columns. A query also fails if a
+     * file is truncated or encrypted, or changes after planning.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).parquet("s3://shop/sales").where("year = {0}", 2026).select("city").show();
+     * }</pre>
+     *
      * @param url the path or URL of a file or directory, or a pattern such as {@code s3://bucket/sales/2026-*.parquet}
+     * @see TableWriter#parquet
      */
     public Table parquet(String url) {
         return parquet(url, ParquetOptions.defaults());
     }
 
-    /** Reads Parquet files like {@link #parquet(String)}, with the given options. */
+    /**
+     * Reads Parquet files like {@link #parquet(String)}, with the given options.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     * @param options settings such as column casts and Hive partitioning, derived from
+     *     {@link ParquetOptions#defaults()}
+     */
     public Table parquet(String url, ParquetOptions options) {
         return from(ParquetSource.of(List.of(url), options));
     }
@@ -162,13 +183,27 @@ public final class Tables {
      * its assumptions. If the sample is ambiguous, or a needed value does not fit its column, the query fails and
      * suggests an option. Set options with {@link #csv(String, CsvOptions)}.
      *
+     * <p>The sample has 20,000 rows or 4 MiB from the start of up to 32 files. An empty cell is NULL, and values that a
+     * numeric type would alter, such as {@code 007}, remain strings. The columns of several files are matched by name.
+     * A compressed file is read by a single task.
+     *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
     public Table csv(String url) {
         return csv(url, CsvOptions.defaults());
     }
 
-    /** Reads CSV or TSV files like {@link #csv(String)}. The given options override automatic detection. */
+    /**
+     * Reads CSV or TSV files like {@link #csv(String)}. The given options override automatic detection.
+     *
+     * <pre>{@code
+     * CsvOptions options = CsvOptions.defaults().delim(';').types(Map.of("zip", "VARCHAR"));
+     * Tables.in(akkord).csv("deliveries.csv", options).show();
+     * }</pre>
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     * @param options settings derived from {@link CsvOptions#defaults()}; unset properties are still detected
+     */
     public Table csv(String url, CsvOptions options) {
         return from(CsvSource.of(List.of(url), options));
     }
@@ -177,13 +212,23 @@ public final class Tables {
      * Returns a lazy table that reads JSON or JSON Lines files, which may be compressed. The columns and their types
      * are inferred from a sample.
      *
+     * <p>Each field becomes a column, which is NULL in rows that lack the field. Nested objects become structs, and
+     * arrays become lists. A field that is absent from the sample fails any query whose result would include it. A file
+     * that is compressed or consists of one array is read by a single task.
+     *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
+     * @see io.akkord.table.format.TextOptions#sampleSize
      */
     public Table json(String url) {
         return json(url, JsonOptions.defaults());
     }
 
-    /** Reads JSON files like {@link #json(String)}, with the given options. */
+    /**
+     * Reads JSON files like {@link #json(String)}, with the given options.
+     *
+     * @param url the path or URL of a file or directory, or a pattern with wildcards
+     * @param options settings such as column types and the sample size, derived from {@link JsonOptions#defaults()}
+     */
     public Table json(String url, JsonOptions options) {
         return from(JsonSource.of(List.of(url), options));
     }
@@ -191,6 +236,10 @@ public final class Tables {
     /**
      * Returns a lazy table that reads the first visible sheet of each Excel workbook. The workers need
      * {@code com.fasterxml.woodstox:woodstox-core}.
+     *
+     * <p>The formats {@code .xlsx} and {@code .xlsm} are supported. Formulas are not evaluated, and yield the result
+     * that was saved in the workbook. Each action reads every sheet twice, first to infer the types, so convert a large
+     * workbook to Parquet if you query it often.
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
@@ -205,6 +254,9 @@ public final class Tables {
 
     /**
      * Returns a lazy table that reads Avro container files. The workers need {@code org.apache.avro:avro}.
+     *
+     * <p>The fields of the top-level record become columns, and large files are split into partitions at block
+     * boundaries. Recursive records are not supported, so read such files as a {@link Bag}.
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
@@ -251,8 +303,13 @@ public final class Tables {
      * Returns a table with the result of a database query, which runs once per action. Blocks until a worker has
      * retrieved the column types. The workers need the JDBC driver, and {@code akkord.files.allow} must permit the URL.
      *
+     * <p>The query runs in read-only mode, and Akkord pushes the column selection and supported filters down to the
+     * database. The rows are stored durably, so an action that resumes after a crash sees the same rows. Types without
+     * a counterpart, such as arrays and {@code jsonb}, are read as strings.
+     *
      * @param url a JDBC URL without a password
      * @param query a query in the database's own SQL dialect
+     * @see JdbcOptions#splitBy
      */
     public Table jdbc(String url, String query) {
         return jdbc(url, query, JdbcOptions.defaults());
@@ -285,6 +342,13 @@ public final class Tables {
      * Returns a table with one row per record and one column per record component. The records are read immediately and
      * sent to the workers with each query.
      *
+     * <pre>{@code
+     * record City(String name, String state) {}
+     *
+     * Table cities = Tables.in(akkord).of(List.of(new City("Bonn", "NW"), new City("Ulm", "BW")));
+     * }</pre>
+     *
+     * @param records the rows; the class of the first record determines the columns
      * @throws TableException if the list is empty; use {@link #of(List, Class)} in that case
      */
     public Table of(List<? extends Record> records) {
@@ -305,6 +369,12 @@ public final class Tables {
     /**
      * Returns a table with the records of a bag, which is recomputed for each query. Decimals are stored with nine
      * decimal places and times with microsecond precision. More precise values are rejected.
+     *
+     * <p>The planner cannot know the size of a bag, and assumes one million rows per partition when it plans a join.
+     *
+     * @param bag the rows; each partition of the bag becomes a partition of the table
+     * @param type the record class, whose components become the columns
+     * @see TableActions#toBag
      */
     public <R extends Record> Table of(Bag<R> bag, Class<R> type) {
         List<Column> columns = TypeInference.columns(type, List.of());
@@ -358,6 +428,17 @@ public final class Tables {
     /**
      * Creates a query like {@link #sql(String, Object...)}, and lets it refer to the given tables by their map keys.
      * Tables that the query does not mention are not inspected.
+     *
+     * <pre>{@code
+     * Tables tables = Tables.in(akkord);
+     * Table sales = tables.csv("sales.csv");
+     * tables.sql("from sales where price > {0}", Map.of("sales", sales), 3).show();
+     * }</pre>
+     *
+     * @param text exactly one query
+     * @param tables the tables by name; the names apply only to this query
+     * @param arguments tables, expressions, Java functions or values for the placeholders
+     * @throws TableException if the query cannot be parsed, or the placeholders do not match the arguments
      */
     public Table sql(String text, Map<String, ? extends Table> tables, @Nullable Object... arguments) {
         return new SqlResolver(runner.forStatement()).query(text, tables, arguments);
@@ -368,10 +449,15 @@ public final class Tables {
      * any {@link io.akkord.api.Operation}. Blocks until a worker has inspected it. See {@link JavaFunction} for an
      * example.
      *
+     * <p>By default, a NULL argument produces NULL without a call to the function. An exception from the function
+     * becomes the cause of the query's {@link TableException}.
+     *
      * @param parameter Boolean, Integer, Long, Double, String, an enum, BigInteger, BigDecimal, LocalDate,
      *     LocalDateTime or Instant
      * @param result any type supported as a record component; a record becomes a struct, an array becomes a list, and
      *     {@code null} becomes NULL
+     * @param function computes the result for one row
+     * @see JavaFunction#takingNulls()
      */
     public <A, R> JavaFunction function(Class<A> parameter, Class<R> result, Operation1<A, R> function) {
         return JavaFunction.of(runner, function, result, parameter);

@@ -38,6 +38,12 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
     /**
      * Returns a source for all non-hidden files in a directory, with batches of about 8 MiB. The workers must allow the
      * path in {@code akkord.files.allow}.
+     *
+     * <p>The stream stores its offsets under the directory's absolute path, so a different path counts as a different
+     * source. Each file is read by one task.
+     *
+     * @param path a directory that all workers share, or a bucket URL; a relative path is resolved in this program
+     * @throws IllegalArgumentException if the path is the URL of a web server, which cannot be listed
      */
     public static Folder of(String path) {
         return new Folder(Storage.absolute(path), "*", 8 << 20);
@@ -47,12 +53,19 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      * Returns a copy that reads only files that match a glob. The glob must also match the names of rotated files. A
      * glob without a slash is matched against file names at any depth. A glob with a slash is matched against the
      * relative path, so a leading slash excludes subdirectories.
+     *
+     * @param names a glob such as {@code app.log*}, which replaces the previous glob; the default is {@code *}
      */
     public Folder matching(String names) {
         return new Folder(path, names, batchBytes);
     }
 
-    /** Returns a copy that reads up to approximately the given number of bytes per batch. The default is 8 MiB. */
+    /**
+     * Returns a copy that reads up to approximately the given number of bytes per batch. The default is 8 MiB.
+     *
+     * @param bytes the limit across all files; larger batches need fewer commits but more memory
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public Folder withBatchBytes(long bytes) {
         return new Folder(path, glob, bytes);
     }

@@ -47,7 +47,12 @@ public record RollingFiles<T>(
     /**
      * Returns a copy with an additional level of {@code column=value} directories, below any time directories.
      *
+     * <p>Values are converted with {@code toString} and URL-encoded, and a missing value becomes
+     * {@code __HIVE_DEFAULT_PARTITION__}. A directory name of more than 255 characters fails the stream.
+     *
+     * @param column a name that starts with a letter and contains only ASCII letters, digits and underscores
      * @param value extracts the partition value, which may be null or an {@code Optional}
+     * @throws IllegalArgumentException if the name is invalid or was already passed to this method, ignoring case
      */
     public <U extends T> RollingFiles<U> partitionedBy(String column, Operation1<U, ?> value) {
         return new RollingFiles<>(folder, format, fileBytes, intervalMillis, partitioning.by(column, value));
@@ -60,6 +65,7 @@ public record RollingFiles<T>(
      *
      * @param time extracts the partition time, which should be the record's event time
      * @param unit {@code DAYS}, {@code HOURS} or {@code MINUTES}
+     * @throws IllegalArgumentException if the unit is not supported
      */
     public <U extends T> RollingFiles<U> partitionedByTime(Operation1<U, Instant> time, ChronoUnit unit) {
         return new RollingFiles<>(folder, format, fileBytes, intervalMillis, partitioning.byTime(time, unit));

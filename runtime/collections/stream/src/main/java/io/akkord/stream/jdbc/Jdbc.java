@@ -36,6 +36,7 @@ public record Jdbc(Database database) {
     /**
      * Returns a connector for the database at a JDBC URL, without opening a connection.
      *
+     * @param url a JDBC URL, which is stored in the journal and therefore must not contain a password
      * @param login the user name, and the location of the password on the workers
      */
     public static Jdbc at(String url, JdbcOptions login) {
@@ -46,7 +47,14 @@ public record Jdbc(Database database) {
      * Returns a source that polls a query for new rows. Each row is delivered as a JSON object whose fields are named
      * after the columns. Updates and deletions are not read, so the query should select only columns that never change.
      *
+     * <p>By default, a batch has up to 100,000 rows, and a row waits 10 seconds if rows with lower values may still be
+     * committed. The stream stores its position under the text of the query and the column, so call
+     * {@link GrowingRows#named} if the query may change.
+     *
+     * @param query a query in the database's SQL dialect whose result includes the column
      * @param column a unique integer or a timestamp that increases with each new row; should be indexed
+     * @throws IllegalArgumentException if the column is not a plain or quoted SQL identifier
+     * @see GrowingRows#withSettling
      */
     public GrowingRows rows(String query, String column) {
         return new GrowingRows(
@@ -66,9 +74,13 @@ public record Jdbc(Database database) {
      * <p>Each batch is written exactly once. Its transaction also stores the batch number in the table
      * {@code akkord_batches}, which is created if necessary.
      *
+     * <p>Because rows are written by key, the results of a rewind replace the earlier results. The stream retries
+     * during a database outage, and fails on permanent SQL errors.
+     *
      * @param table the name of an existing table
      * @param key the first key column
      * @param moreOfKey the remaining columns of a composite key
+     * @throws IllegalArgumentException if the table name is not a plain, quoted or schema-qualified SQL identifier
      */
     public Sink<Record> upsert(String table, String key, String... moreOfKey) {
         return new Upsert(

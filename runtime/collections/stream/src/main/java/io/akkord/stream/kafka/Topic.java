@@ -49,7 +49,9 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * exact server string in {@code akkord.files.allow}.
      *
      * @param servers the bootstrap servers, such as {@code host:9092}
+     * @param topic the name of an existing topic; a missing topic fails the stream
      * @throws IllegalArgumentException if the server string contains credentials
+     * @see #withSettings
      */
     public static Topic of(String servers, String topic) {
         if (servers.contains("@") || Redaction.hasPassword(servers)) {
@@ -64,28 +66,58 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
     /**
      * Returns a copy that reads Kafka client properties, such as those for TLS and SASL, from a file.
      *
+     * <p>Only the path is stored in the journal, so passwords stay on the workers. The workers must allow the file's
+     * directory in {@code akkord.files.allow}. An invalid property fails the stream. Call this method before methods
+     * that return a {@link TopicSource} or a sink.
+     *
      * @param file the path of a properties file that exists on every worker
      */
     public Topic withSettings(String file) {
         return new Topic(new Brokers(brokers.servers(), Optional.of(Storage.absolute(file))), topic, batchRecords);
     }
 
-    /** Returns a copy that reads at most the given number of records per batch. The default is 100,000. */
+    /**
+     * Returns a copy that reads at most the given number of records per batch. The default is 100,000.
+     *
+     * <p>Larger batches spread the cost of commits over more records, but need more memory. The limit of
+     * {@link #withBatchBytes} also applies.
+     *
+     * @param records the limit across all partitions
+     * @throws IllegalArgumentException if the limit is not positive
+     */
     public Topic withBatchRecords(int records) {
         return new Topic(brokers, topic, records);
     }
 
-    /** Returns a source with a limit on the bytes per batch. See {@link TopicSource#withBatchBytes}. */
+    /**
+     * Returns a source with a limit on the bytes per batch. See {@link TopicSource#withBatchBytes}.
+     *
+     * @param bytes the uncompressed size of keys, values and headers at which a batch is complete; 16 MiB by default
+     * @throws IllegalArgumentException if the size is not positive
+     */
     public TopicSource withBatchBytes(long bytes) {
         return source().withBatchBytes(bytes);
     }
 
-    /** Returns a source that skips the existing records. See {@link TopicSource#startingAtLatest}. */
+    /**
+     * Returns a source that skips the existing records. See {@link TopicSource#startingAtLatest}.
+     *
+     * <p>The start position applies only the first time that a stream reads the topic. After a restart, the stream
+     * continues from its stored offsets. Partitions that are added later are read from their beginning.
+     */
     public TopicSource startingAtLatest() {
         return source().startingAtLatest();
     }
 
-    /** Returns a source that starts at a Kafka timestamp. See {@link TopicSource#startingAt}. */
+    /**
+     * Returns a source that starts at a Kafka timestamp. See {@link TopicSource#startingAt}.
+     *
+     * <p>The start position applies only the first time that a stream reads the topic. After a restart, the stream
+     * continues from its stored offsets. Partitions that are added later are read from their beginning.
+     *
+     * @param time the Kafka timestamp at or after which each partition starts
+     * @throws IllegalArgumentException if the time is more than a minute in the future
+     */
     public TopicSource startingAt(Instant time) {
         return source().startingAt(time);
     }
@@ -104,7 +136,13 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * Returns a sink that writes each record as JSON. Each batch is one Kafka transaction, so consumers with
      * {@code isolation.level=read_committed} see each record exactly once.
      *
+     * <p>Keys are encoded as UTF-8. The transaction also stores the batch number as a consumer group offset, so a batch
+     * that is repeated after a crash is skipped. For access control lists, the group name and the transactional ID both
+     * start with {@code akkord-} followed by the stream's name. A record that the broker rejects fails the stream,
+     * whereas unreachable brokers cause retries.
+     *
      * @param key returns the Kafka key of a record, or null for no key
+     * @see #records
      */
     public <T> Sink<T> json(Operation1<? super T, String> key) {
         return new TopicSink<>(brokers, topic, Portable.of(key));

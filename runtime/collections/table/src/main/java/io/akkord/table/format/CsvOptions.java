@@ -45,7 +45,11 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
         return with("quote", quote);
     }
 
-    /** Sets the character that escapes a quote inside a quoted cell. By default, a quote is escaped by doubling it. */
+    /**
+     * Sets the character that escapes a quote inside a quoted cell. By default, a quote is escaped by doubling it.
+     *
+     * @param escape typically a backslash; a file with an escape character is read by a single task
+     */
     public CsvOptions escape(char escape) {
         return with("escape", escape);
     }
@@ -63,12 +67,26 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
         return with("skip", rows);
     }
 
-    /** Skips the given number of rows at the end of each file, not counting empty rows. */
+    /**
+     * Skips the given number of rows at the end of each file, not counting empty rows.
+     *
+     * <p>Without this option, a last row with a label such as {@code Total} fails the query, because it would double
+     * every sum. A file whose footer is skipped is read by a single task.
+     *
+     * @param rows the number of non-empty rows to omit
+     */
     public CsvOptions skipFooter(int rows) {
         return with("skip_footer", rows);
     }
 
-    /** Sets whether the first row of the table contains the column names. By default, the header is detected. */
+    /**
+     * Sets whether the first row of the table contains the column names. By default, the header is detected.
+     *
+     * <p>A column without a name is named after its zero-based position, such as {@code column3}.
+     *
+     * @param hasNames false if the first row is data, which cannot be detected in a file that contains only strings
+     * @see #names
+     */
     public CsvOptions header(boolean hasNames) {
         return with("header", hasNames);
     }

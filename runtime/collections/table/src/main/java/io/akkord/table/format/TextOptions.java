@@ -26,6 +26,8 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
     /**
      * Sets how ambiguous dates such as {@code 01/02/2024} are read.
      *
+     * <p>By default, the order is inferred from other values, and the query fails if the dates remain ambiguous.
+     *
      * @param order {@code dmy} for day first, or {@code mdy} for month first
      */
     default O dateOrder(String order) {
@@ -44,6 +46,11 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
 
     /**
      * Sets the number of rows from which types are inferred, or -1 for all rows of all files. The default is 20,000.
+     *
+     * <p>A value outside the sample that does not fit the inferred type fails every query that needs its column. If you
+     * know the type, setting {@link #types} is cheaper than enlarging the sample.
+     *
+     * @param rows the sample size; with -1, a single task makes an additional pass over all files
      */
     default O sampleSize(int rows) {
         return with("sample_size", rows);
@@ -57,6 +64,13 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
     /**
      * Sets whether bad rows are skipped. Each action reports the number of skipped rows, and {@code Table.rejects()}
      * lists them. By default, a bad row fails the query.
+     *
+     * <p>A row is bad if it has the wrong number of cells, malformed quotes or JSON, too many bytes, or a value of the
+     * wrong type. All columns are checked in an additional pass over the files, so every query skips the same rows. Set
+     * {@link #types} for numeric and date columns, because an invalid value in the sample would otherwise make them
+     * string columns.
+     *
+     * @param areSkipped true to skip bad rows; a totals row or an ambiguous date or number format still fails the query
      */
     default O ignoreErrors(boolean areSkipped) {
         return with("ignore_errors", areSkipped);
