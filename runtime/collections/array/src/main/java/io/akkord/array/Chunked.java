@@ -79,6 +79,13 @@ public final class Chunked
     /**
      * Returns this array with regular chunks of the given lengths.
      *
+     * <p>Rechunking is lazy and copies elements between chunks. Smaller chunks reduce the memory that each task needs,
+     * but increase the number of tasks.
+     *
+     * <pre>{@code
+     * Chunked byRows = Create.zeros(100_000, 500).rechunk(1_000, -1);
+     * }</pre>
+     *
      * @param chunk one length per axis, or a single length for all axes; -1 selects an entire axis
      */
     public Chunked rechunk(int... chunk) {
@@ -88,6 +95,8 @@ public final class Chunked
     /**
      * Returns this array with other chunks. If one task would have to combine too many pieces, rechunking uses several
      * stages to bound memory usage.
+     *
+     * @param chunks the new chunks, which must have this array's shape; unchanged chunks add no tasks
      */
     public Chunked rechunk(Chunks chunks) {
         return of(Rechunking.rechunk(node, chunks));
@@ -101,6 +110,14 @@ public final class Chunked
     /**
      * Returns a task that assembles the entire array into one block. Compute the task under a graph name to make the
      * computation resumable.
+     *
+     * <p>The entire result must fit into one Java array and into one worker's memory.
+     *
+     * <pre>{@code
+     * Block total = akkord.compute("total", Create.arange(1_000_000).sum().task());
+     * }</pre>
+     *
+     * @see #tasks()
      */
     public Task<Block> task() {
         return whole(this, tasks());
@@ -189,6 +206,17 @@ public final class Chunked
      * Computes all chunks and keeps them on the workers while the graph is open. This method blocks and reports
      * failures like {@link #compute(Session)}.
      *
+     * <p>Persist an array that several computations use, as with {@code persist} in Dask.
+     *
+     * <pre>{@code
+     * try (OpenGraph graph = akkord.open()) {
+     *     Chunked squares = Create.arange(1_000).square().persist(graph);
+     *     Block largest = squares.max().compute(graph);
+     *     Block total = squares.sum().compute(graph);
+     * }
+     * }</pre>
+     *
+     * @param graph the graph that holds the chunks until it is closed
      * @return an array backed by the stored chunks, for use with {@link #compute(OpenGraph)} on the same graph
      */
     public Chunked persist(OpenGraph graph) {
@@ -205,6 +233,9 @@ public final class Chunked
 
     /**
      * Computes an array with a single element and returns that element, with true converted to 1. This method blocks.
+     *
+     * <p>Conversion to a double can round longs above 2^53. Use {@code compute(session).longs()} to obtain an exact
+     * long.
      *
      * @throws IllegalArgumentException if the array does not have exactly one element
      */

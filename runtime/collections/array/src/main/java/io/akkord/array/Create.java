@@ -25,12 +25,28 @@ public final class Create {
 
     private Create() {}
 
-    /** Returns an array of doubles filled with zeros. */
+    /**
+     * Returns an array of doubles filled with zeros.
+     *
+     * <p>Unlike {@code numpy.zeros}, this method allocates no elements until the array is computed. Chunks hold about
+     * 32 MiB each.
+     *
+     * @param shape the non-negative length of each axis
+     * @see #full
+     */
     public static Chunked zeros(long... shape) {
         return full(Chunks.auto(shape, DType.DOUBLE), DType.DOUBLE, 0);
     }
 
-    /** Returns an array of doubles filled with ones. */
+    /**
+     * Returns an array of doubles filled with ones.
+     *
+     * <p>Unlike {@code numpy.ones}, this method allocates no elements until the array is computed. Chunks hold about 32
+     * MiB each.
+     *
+     * @param shape the non-negative length of each axis
+     * @see #full
+     */
     public static Chunked ones(long... shape) {
         return full(Chunks.auto(shape, DType.DOUBLE), DType.DOUBLE, 1);
     }
@@ -45,7 +61,15 @@ public final class Create {
         return Chunked.of(ElementwiseNode.index(Chunks.auto(new long[] {end}, DType.LONG), 0));
     }
 
-    /** Returns the longs from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step. */
+    /**
+     * Returns the longs from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step.
+     *
+     * @param start the first element
+     * @param end the exclusive bound
+     * @param step the difference between consecutive elements, which is negative for a descending range
+     * @return a one-dimensional array, which is empty if the bounds are equal or the step leads away from {@code end}
+     * @throws IllegalArgumentException if the step is 0 or the number of elements exceeds the range of a long
+     */
     public static Chunked arange(long start, long end, long step) {
         if (step == 0) {
             throw new IllegalArgumentException("the step of arange is 0; give another");
@@ -67,7 +91,19 @@ public final class Create {
                 + " has more elements than an array can have, or an undefined number of elements");
     }
 
-    /** Returns the doubles from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step. */
+    /**
+     * Returns the doubles from {@code start} (inclusive) to {@code end} (exclusive), with a nonzero step.
+     *
+     * <p>The length is {@code ceil((end - start) / step)}, so rounding can add an element at the bound. Use
+     * {@link #linspace} if you need an exact length.
+     *
+     * @param start the first element
+     * @param end the exclusive bound
+     * @param step the difference between consecutive elements, which is negative for a descending range
+     * @return a one-dimensional array, which is empty if the bounds are equal or the step leads away from {@code end}
+     * @throws IllegalArgumentException if the step is 0, an argument is NaN, or the number of elements exceeds the
+     *     range of a long
+     */
     public static Chunked arange(double start, double end, double step) {
         if (step == 0 || Double.isNaN(step)) {
             throw new IllegalArgumentException("the step of arange is " + step + "; give another");
@@ -79,7 +115,13 @@ public final class Create {
         return arange((long) Math.max(0, count)).times(step).plus(start);
     }
 
-    /** Returns {@code count} evenly spaced doubles from {@code start} to {@code end}, including both bounds. */
+    /**
+     * Returns {@code count} evenly spaced doubles from {@code start} to {@code end}, including both bounds.
+     *
+     * @param start the first element
+     * @param end the exact last element, which may be less than {@code start}
+     * @param count the number of elements; 1 produces only {@code start}, and 0 produces an empty array
+     */
     public static Chunked linspace(double start, double end, long count) {
         if (count <= 1) {
             return full(Chunks.auto(new long[] {count}, DType.DOUBLE), DType.DOUBLE, start);
@@ -119,6 +161,14 @@ public final class Create {
     /**
      * Returns an array with the elements of a flat Java array in row-major order. Without a shape, the result is
      * one-dimensional. The elements are sent with the graph.
+     *
+     * <p>This method does not copy the Java array, so do not modify the array while the result is in use. For large
+     * inputs, prefer {@link NumpyFiles} or {@link #fromRegions}, which produce the chunks on the workers.
+     *
+     * @param data a {@code double[]}, {@code float[]}, {@code long[]}, {@code int[]}, {@code boolean[]} or
+     *     {@link ComplexArray}
+     * @param shape the length of each axis; the product of the lengths must equal the number of elements
+     * @throws IllegalArgumentException if {@code data} has another type, such as {@code double[][]}
      */
     public static Chunked of(Object data, int... shape) {
         Block block = Block.of(data, shape);
@@ -178,14 +228,32 @@ public final class Create {
         return of(new Block(new int[0], new ComplexArray(new double[] {real, imaginary})), Chunks.of());
     }
 
-    /** Joins arrays along an existing axis. All other axes must have equal lengths. */
+    /**
+     * Joins arrays along an existing axis. All other axes must have equal lengths.
+     *
+     * <p>As in {@code numpy.concatenate}, mixed element types are promoted. Along the other axes, all arrays are
+     * rechunked to match the first array.
+     *
+     * @param axis the axis of the result along which the arrays are joined, counted from the end if negative
+     * @param arrays the arrays in result order
+     * @throws IllegalArgumentException if no array is given, the axis is out of range, or the shapes do not match
+     */
     public static Chunked concatenate(int axis, Chunked... arrays) {
         List<Node> nodes = Arrays.stream(arrays).map(Chunked::node).toList();
         int rank = nodes.isEmpty() ? 0 : arrays[0].rank();
         return Chunked.of(Joining.concatenate(nodes, nodes.isEmpty() ? 0 : Shapes.axis(axis, rank)));
     }
 
-    /** Joins arrays of the same shape along a new axis. */
+    /**
+     * Joins arrays of the same shape along a new axis.
+     *
+     * <p>As in {@code numpy.stack}, mixed element types are promoted. Along the other axes, all arrays are rechunked to
+     * match the first array.
+     *
+     * @param axis the axis of the result along which the arrays are joined, counted from the end if negative
+     * @param arrays the arrays in result order
+     * @throws IllegalArgumentException if no array is given, the axis is out of range, or the shapes do not match
+     */
     public static Chunked stack(int axis, Chunked... arrays) {
         for (Chunked array : arrays) {
             if (!Arrays.equals(array.shape(), arrays[0].shape())) {

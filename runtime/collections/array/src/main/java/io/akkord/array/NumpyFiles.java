@@ -35,23 +35,45 @@ public final class NumpyFiles {
 
     private NumpyFiles() {}
 
-    /** Opens an {@code .npy} file as a lazy array with chunks of about {@link Chunks#AUTO_BYTES}. */
+    /**
+     * Opens an {@code .npy} file as a lazy array with chunks of about {@link Chunks#AUTO_BYTES}.
+     *
+     * <p>The header is read immediately, and workers read the elements when the array is computed. Integers of 8 or 16
+     * bits become ints, {@code uint32} and {@code uint64} become longs, and {@code float16} becomes float.
+     *
+     * @param path a path that identifies the same file in the calling program and on all workers
+     */
     public static Chunked open(Path path) {
         return open(ArrayFile.of(path).url());
     }
 
-    /** Opens an {@code .npy} file by path or URL, like {@link #open(Path)}. */
+    /**
+     * Opens an {@code .npy} file by path or URL, like {@link #open(Path)}.
+     *
+     * <p>The header is read immediately, and workers read the elements when the array is computed. Integers of 8 or 16
+     * bits become ints, {@code uint32} and {@code uint64} become longs, and {@code float16} becomes float.
+     *
+     * @param url a path or URL that the calling program and all workers can read
+     */
     public static Chunked open(String url) {
         NpyShape file = NpyShape.of(url);
         return open(ArrayFile.of(url), file, Chunks.auto(file.shape(), file.type()));
     }
 
-    /** Opens an {@code .npy} file as a lazy array with the given chunks, which must match the file's shape. */
+    /**
+     * Opens an {@code .npy} file as a lazy array with the given chunks, which must match the file's shape.
+     *
+     * @throws IllegalArgumentException if the shape of the chunks differs from the file's shape
+     */
     public static Chunked open(Path path, Chunks chunks) {
         return open(ArrayFile.of(path).url(), chunks);
     }
 
-    /** Opens an {@code .npy} file by path or URL, like {@link #open(Path, Chunks)}. */
+    /**
+     * Opens an {@code .npy} file by path or URL, like {@link #open(Path, Chunks)}.
+     *
+     * @throws IllegalArgumentException if the shape of the chunks differs from the file's shape
+     */
     public static Chunked open(String url, Chunks chunks) {
         return open(ArrayFile.of(url), NpyShape.of(url), chunks);
     }
@@ -82,7 +104,15 @@ public final class NumpyFiles {
         return Create.of(block, Chunks.auto(Shapes.toLongs(block.shape()), block.dtype()));
     }
 
-    /** Concatenates {@code .npy} files along the first axis, with one chunk per file. */
+    /**
+     * Concatenates {@code .npy} files along the first axis, with one chunk per file.
+     *
+     * <p>Only the headers are read immediately. Each file must fit into one worker's memory, and mixed element types
+     * are promoted.
+     *
+     * @param files the files in result order
+     * @throws IllegalArgumentException if the list is empty or the shapes differ beyond the first axis
+     */
     public static Chunked stack(List<Path> files) {
         return stack(files.stream().map(file -> ArrayFile.of(file).url()).toArray(String[]::new));
     }
@@ -138,8 +168,14 @@ public final class NumpyFiles {
      * <p>The writes are idempotent effects. Until all files are written, the directory contains either the previous
      * stack or no stack.
      *
+     * <p>Nothing is written until a session computes the tasks. Prefer {@link ZarrArrays} in object stores, where
+     * completing a stack copies every file to its final name.
+     *
+     * @param array an array with at least one axis
+     * @param directory a directory that all workers share
      * @return one task per file, which returns the file's path once the entire stack is complete
      * @throws IllegalArgumentException if the array is read from the stack in the same directory
+     * @see #openStack(Path)
      */
     public static List<Task<String>> saveStack(Chunked array, Path directory) {
         return saveStack(array, ArrayFile.of(directory).url());

@@ -16,42 +16,102 @@ import io.akkord.array.tile.Op;
  */
 public sealed interface Reducible extends ArrayOperand permits Chunked {
 
-    /** Returns the sum over the given axes. Integers and booleans are summed as longs. */
+    /**
+     * Returns the sum over the given axes. Integers and booleans are summed as longs.
+     *
+     * <p>The sum of no elements is 0, and NaN propagates. Sums of longs wrap around on overflow. Floats are accumulated
+     * as doubles and rounded at the end. Chunk sizes can affect rounding, but the number of workers cannot.
+     *
+     * <pre>{@code
+     * Chunked matrix = Create.arange(6).reshape(2, 3);
+     * long[] columnSums = matrix.sum(0).compute(akkord).longs(); // [3, 5, 7]
+     * }</pre>
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     * @see #nansum
+     */
     default Chunked sum(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.SUM, axes), axes));
     }
 
-    /** Returns the {@link #sum}, retaining the reduced axes with length 1. */
+    /**
+     * Returns the {@link #sum}, retaining the reduced axes with length 1.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked sumKeep(int... axes) {
         return Chunked.of(kept(Reduction.SUM, axes));
     }
 
-    /** Returns the product over the given axes. Integers and booleans are multiplied as longs. */
+    /**
+     * Returns the product over the given axes. Integers and booleans are multiplied as longs.
+     *
+     * <p>The product of no elements is 1, and products of longs wrap around on overflow.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     * @see #nanprod
+     */
     default Chunked prod(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.PROD, axes), axes));
     }
 
-    /** Returns the minimum over the given axes, propagating NaN. */
+    /**
+     * Returns the minimum over the given axes, propagating NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
+     * @see #nanmin
+     */
     default Chunked min(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.MIN, axes), axes));
     }
 
-    /** Returns the maximum over the given axes, propagating NaN. */
+    /**
+     * Returns the maximum over the given axes, propagating NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
+     * @see #nanmax
+     */
     default Chunked max(int... axes) {
         return Chunked.of(squeezed(kept(Reduction.MAX, axes), axes));
     }
 
-    /** Returns the {@linkplain #max maximum}, retaining the reduced axes with length 1. */
+    /**
+     * Returns the {@linkplain #max maximum}, retaining the reduced axes with length 1.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
+     */
     default Chunked maxKeep(int... axes) {
         return Chunked.of(kept(Reduction.MAX, axes));
     }
 
-    /** Returns the arithmetic mean over the given axes. */
+    /**
+     * Returns the arithmetic mean over the given axes.
+     *
+     * <p>The mean is NaN if there are no elements or any element is NaN. Integers and booleans produce doubles, and
+     * other element types are preserved.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     * @see #nanmean
+     */
     default Chunked mean(int... axes) {
         return Chunked.of(squeezed(meanKeep(axes).node(), axes));
     }
 
-    /** Returns the {@link #mean}, retaining the reduced axes with length 1. */
+    /**
+     * Returns the {@link #mean}, retaining the reduced axes with length 1.
+     *
+     * <p>The result broadcasts against this array, so {@code x.minus(x.meanKeep(1))} centers each row of a matrix.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked meanKeep(int... axes) {
         DType type = node().dtype().floating();
         // A sum of longs may wrap around where their mean does not.
@@ -61,12 +121,28 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return sum.astype(type.wide()).dividedBy((double) reducedCount(axes)).astype(type);
     }
 
-    /** Returns the population variance over the given axes. */
+    /**
+     * Returns the population variance over the given axes.
+     *
+     * <p>The divisor is the number of elements, as in NumPy. Use {@code variance(1, axes)} for the sample variance.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     * @see #nanvar
+     */
     default Chunked var(int... axes) {
         return variance(0, axes);
     }
 
-    /** Returns the variance with the divisor {@code n - ddof}, where {@code n} is the number of reduced elements. */
+    /**
+     * Returns the variance with the divisor {@code n - ddof}, where {@code n} is the number of reduced elements.
+     *
+     * <p>The result is NaN if the divisor is not positive.
+     *
+     * @param ddof the delta degrees of freedom: 0 for the population variance, or 1 for the sample variance
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked variance(double ddof, int... axes) {
         DType type = node().dtype().floating();
         if (type == DType.COMPLEX) {
@@ -76,55 +152,129 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return Chunked.of(squeezed(Reducing.reduce(node(), Reduction.MOMENTS, chosen(axes), type, ddof), axes));
     }
 
-    /** Returns the population standard deviation over the given axes. */
+    /**
+     * Returns the population standard deviation over the given axes.
+     *
+     * <p>The divisor is the number of elements, as in NumPy. Use {@code variance(1, axes).sqrt()} for the sample
+     * standard deviation.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     * @see #nanstd
+     */
     default Chunked std(int... axes) {
         return var(axes).sqrt();
     }
 
-    /** Returns a boolean array that indicates whether any element along the given axes is nonzero. */
+    /**
+     * Returns a boolean array that indicates whether any element along the given axes is nonzero.
+     *
+     * <p>Reducing an empty axis produces false.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked any(int... axes) {
         Node truth = Expressions.cast(node(), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.SUM, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
-    /** Returns a boolean array that indicates whether all elements along the given axes are nonzero. */
+    /**
+     * Returns a boolean array that indicates whether all elements along the given axes are nonzero.
+     *
+     * <p>Reducing an empty axis produces true.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked all(int... axes) {
         Node truth = Expressions.cast(node(), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.PROD, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
-    /** Returns the number of nonzero elements along the given axes. */
+    /**
+     * Returns the number of nonzero elements along the given axes.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked countNonzero(int... axes) {
         return Chunked.of(Expressions.cast(node(), DType.BOOLEAN)).sum(axes);
     }
 
-    /** Returns the index of the first minimum along one axis, or in the flattened array if no axis is given. */
+    /**
+     * Returns the index of the first minimum along one axis, or in the flattened array if no axis is given.
+     *
+     * <p>If the elements include NaN, the result is the index of the first NaN, as in NumPy.
+     *
+     * @param axis at most one axis, counted from the end if negative
+     * @return a lazy array of zero-based indices of type long
+     * @throws IllegalArgumentException if several axes are given, the axis is out of range or empty, or the elements
+     *     are complex
+     */
     default Chunked argmin(int... axis) {
         return extremum(Reduction.ARGMIN, axis);
     }
 
-    /** Returns the index of the first maximum along one axis, or in the flattened array if no axis is given. */
+    /**
+     * Returns the index of the first maximum along one axis, or in the flattened array if no axis is given.
+     *
+     * <p>If the elements include NaN, the result is the index of the first NaN, as in NumPy.
+     *
+     * @param axis at most one axis, counted from the end if negative
+     * @return a lazy array of zero-based indices of type long
+     * @throws IllegalArgumentException if several axes are given, the axis is out of range or empty, or the elements
+     *     are complex
+     */
     default Chunked argmax(int... axis) {
         return extremum(Reduction.ARGMAX, axis);
     }
 
-    /** Returns the Euclidean norm over the given axes. */
+    /**
+     * Returns the Euclidean norm over the given axes.
+     *
+     * <p>Over both axes of a matrix, the result is the Frobenius norm.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked norm(int... axes) {
         Chunked self = Chunked.of(Expressions.cast(node(), node().dtype().floating()));
         return self.abs().square().sum(axes).sqrt();
     }
 
-    /** Returns the sum over the given axes, ignoring NaN. */
+    /**
+     * Returns the sum over the given axes, ignoring NaN.
+     *
+     * <p>The sum is 0 if all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked nansum(int... axes) {
         return Chunked.of(withoutNaN(0)).sum(axes);
     }
 
-    /** Returns the product over the given axes, ignoring NaN. */
+    /**
+     * Returns the product over the given axes, ignoring NaN.
+     *
+     * <p>The product is 1 if all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked nanprod(int... axes) {
         return Chunked.of(withoutNaN(1)).prod(axes);
     }
 
-    /** Returns the mean over the given axes, ignoring NaN. */
+    /**
+     * Returns the mean over the given axes, ignoring NaN.
+     *
+     * <p>The result is NaN if all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked nanmean(int... axes) {
         if (node().dtype().isWhole()) {
             return mean(axes);
@@ -132,7 +282,12 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
         return nansum(axes).dividedBy(numbers().sum(axes).astype(node().dtype().floating()));
     }
 
-    /** Returns the minimum over the given axes, ignoring NaN unless all reduced elements are NaN. */
+    /**
+     * Returns the minimum over the given axes, ignoring NaN unless all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
+     */
     default Chunked nanmin(int... axes) {
         if (node().dtype().isWhole()) {
             return min(axes);
@@ -142,7 +297,12 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .where(Chunked.of(withoutNaN(Double.POSITIVE_INFINITY)).min(axes), Double.NaN);
     }
 
-    /** Returns the maximum over the given axes, ignoring NaN unless all reduced elements are NaN. */
+    /**
+     * Returns the maximum over the given axes, ignoring NaN unless all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
+     */
     default Chunked nanmax(int... axes) {
         if (node().dtype().isWhole()) {
             return max(axes);
@@ -152,7 +312,14 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .where(Chunked.of(withoutNaN(Double.NEGATIVE_INFINITY)).max(axes), Double.NaN);
     }
 
-    /** Returns the population variance over the given axes, ignoring NaN. */
+    /**
+     * Returns the population variance over the given axes, ignoring NaN.
+     *
+     * <p>The result is NaN if all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked nanvar(int... axes) {
         if (node().dtype().isWhole()) {
             return var(axes);
@@ -167,7 +334,14 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
                 .astype(node().dtype() == DType.FLOAT ? DType.FLOAT : DType.DOUBLE);
     }
 
-    /** Returns the population standard deviation over the given axes, ignoring NaN. */
+    /**
+     * Returns the population standard deviation over the given axes, ignoring NaN.
+     *
+     * <p>The result is NaN if all reduced elements are NaN.
+     *
+     * @param axes the axes to reduce, or none for all axes; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or repeated
+     */
     default Chunked nanstd(int... axes) {
         return nanvar(axes).sqrt();
     }

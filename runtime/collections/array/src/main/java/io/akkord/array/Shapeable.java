@@ -11,6 +11,11 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
     /**
      * Returns this array with permuted axes, so that axis {@code i} of the result is {@code axes[i]}. Without
      * arguments, the axis order is reversed.
+     *
+     * <p>Each chunk is transposed separately, so no rechunking is required.
+     *
+     * @param axes every axis exactly once, or none; negative axes count from the end
+     * @throws IllegalArgumentException if the axes are not a permutation of this array's axes
      */
     default Chunked transpose(int... axes) {
         int rank = node().chunks().rank();
@@ -45,6 +50,16 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
     /**
      * Returns the same elements in another shape, preserving row-major order. One length may be -1, in which case it is
      * inferred.
+     *
+     * <p>Unlike a NumPy view, reshaping can move data. The array is rechunked first if its chunk boundaries do not fit
+     * the new shape.
+     *
+     * <pre>{@code
+     * Chunked matrix = Create.arange(12).reshape(-1, 4); // 3 rows and 4 columns
+     * }</pre>
+     *
+     * @param shape the new length of each axis
+     * @throws IllegalArgumentException if the number of elements would change or more than one length is -1
      */
     default Chunked reshape(long... shape) {
         long[] full = shape.clone();
@@ -76,7 +91,12 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return reshape(-1);
     }
 
-    /** Returns this array with a new axis of length 1 at the given position. */
+    /**
+     * Returns this array with a new axis of length 1 at the given position.
+     *
+     * @param axis the position of the new axis in the result, where 0 prepends an axis and -1 appends an axis
+     * @throws IllegalArgumentException if the position is out of range
+     */
     default Chunked expandDims(int axis) {
         return Chunked.of(
                 Joining.expand(node(), Shapes.axis(axis, node().chunks().rank() + 1)));
@@ -85,6 +105,9 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
     /**
      * Returns this array without the given axes, which must have length 1. Without arguments, all axes of length 1 are
      * removed.
+     *
+     * @param axes the axes to remove; negative axes count from the end
+     * @throws IllegalArgumentException if an axis is out of range or its length is not 1
      */
     default Chunked squeeze(int... axes) {
         int rank = node().chunks().rank();
@@ -98,7 +121,12 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         return Chunked.of(Joining.squeeze(node(), dropped));
     }
 
-    /** Returns this array broadcast to the given shape by NumPy's rules. */
+    /**
+     * Returns this array broadcast to the given shape by NumPy's rules.
+     *
+     * @param shape the target shape, which may add leading axes and expand axes of length 1
+     * @throws IllegalArgumentException if this array cannot be broadcast to the shape
+     */
     default Chunked broadcastTo(long... shape) {
         return Create.broadcast(Chunked.of(node()), shape);
     }

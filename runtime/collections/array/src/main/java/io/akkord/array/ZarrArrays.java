@@ -33,6 +33,10 @@ public final class ZarrArrays {
     /**
      * Opens a Zarr directory as a lazy array, reading only its metadata.
      *
+     * <p>Groups, irregular chunks, filters, bz2 and lzma compression, and string, date and structured elements are not
+     * supported.
+     *
+     * @param directory the directory of a single array in version 2 or 3, which all workers must be able to read
      * @throws IllegalArgumentException if the directory contains no array or uses an unsupported feature
      */
     public static Chunked open(Path directory) {
@@ -64,6 +68,11 @@ public final class ZarrArrays {
      * <p>The writes are idempotent effects. An existing array in the directory is removed as soon as saving starts, and
      * the new array becomes visible after all its chunks are written.
      *
+     * <p>Nothing is written until a session computes the task. Each chunk is written uncompressed by a separate task,
+     * so the array may be larger than memory.
+     *
+     * @param array the array to write; rechunk it first to choose the stored chunk size
+     * @param directory a directory that all workers share
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      */

@@ -75,14 +75,30 @@ public final class ImageBag {
         return leftOut;
     }
 
-    /** Returns a copy with the given steps appended to the pipeline. */
+    /**
+     * Returns a copy with the given steps appended to the pipeline.
+     *
+     * <p>All steps for an image run in one task, so intermediate images are not stored or sent between workers.
+     *
+     * @param steps the steps in the order in which they are applied
+     */
     public ImageBag with(ImageStep... steps) {
         List<ImageStep> all = new ArrayList<>(work.steps());
         all.addAll(List.of(steps));
         return with(new Work(all, work.mostPixels(), work.onDamage()));
     }
 
-    /** Returns a copy with the given policy for unreadable images. The default is {@link OnDamage#FAIL}. */
+    /**
+     * Returns a copy with the given policy for unreadable images. The default is {@link OnDamage#FAIL}.
+     *
+     * <p>The policy covers files that are missing, cannot be decoded, or exceed the
+     * {@linkplain #mostPixels pixel limit}. A failing step, an unreachable server, or a location outside
+     * {@code akkord.files.allow} always fails the task.
+     *
+     * @param onDamage the policy; with {@link OnDamage#SKIP}, an unreadable image remains in the results with a null
+     *     value and the reason
+     * @see Processed#isDamaged()
+     */
     public ImageBag onDamage(OnDamage onDamage) {
         return with(new Work(work.steps(), work.mostPixels(), onDamage));
     }
@@ -90,7 +106,12 @@ public final class ImageBag {
     /**
      * Returns a copy that rejects larger images based on their headers, before decoding them.
      *
+     * <p>The limit applies to the width times the height of image files. A rejected file is handled by the
+     * {@linkplain #onDamage damage policy}.
+     *
      * @param mostPixels the positive pixel limit, which defaults to {@link #MOST_PIXELS}
+     * @throws IllegalArgumentException if the limit is less than 1
+     * @see LargeImages
      */
     public ImageBag mostPixels(long mostPixels) {
         if (mostPixels < 1) {
@@ -102,6 +123,9 @@ public final class ImageBag {
     /**
      * Returns a task that saves every image like {@link #save(Path, String, int)}, with a quality of 90 for lossy
      * formats.
+     *
+     * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
+     *     {@link #names()}
      */
     public Task<List<Processed<Saved>>> save(Path folder, String ending) {
         return save(folder, ending, QUALITY);
@@ -113,22 +137,37 @@ public final class ImageBag {
      * <p>Files are replaced atomically, so readers see either the old file or the complete new file. Once an image's
      * task is recorded in the journal, its file is durable.
      *
+     * <p>The directory structure of the input is not preserved. If output names collide, ignoring case, later images
+     * receive the suffixes {@code -2}, {@code -3} and so on.
+     *
      * @param folder the output directory on the workers, which is created if necessary
      * @param ending the file extension that selects the format: {@code png}, {@code jpg}, {@code jpeg}, {@code tif},
      *     {@code tiff}, {@code bmp} or {@code webp}
      * @param quality the JPEG or WebP quality, from 1 to 100
+     * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
+     *     {@link #names()}
      * @throws IllegalArgumentException if the format or quality is invalid, or an input image would be overwritten
      */
     public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
         return save(folder.toAbsolutePath().toString(), ending, quality);
     }
 
-    /** Returns a task that saves every image to a path or URL, like {@link #save(Path, String)}. */
+    /**
+     * Returns a task that saves every image to a path or URL, like {@link #save(Path, String)}.
+     *
+     * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
+     *     {@link #names()}
+     */
     public Task<List<Processed<Saved>>> save(String folder, String ending) {
         return save(folder, ending, QUALITY);
     }
 
-    /** Returns a task that saves every image to a path or URL, like {@link #save(Path, String, int)}. */
+    /**
+     * Returns a task that saves every image to a path or URL, like {@link #save(Path, String, int)}.
+     *
+     * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
+     *     {@link #names()}
+     */
     public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
         if (!ENDINGS.contains(ending)) {
             throw new IllegalArgumentException("the file extension is \"" + ending + "\"; use one of " + sorted());
@@ -163,7 +202,15 @@ public final class ImageBag {
         return ENDINGS.stream().sorted().toList();
     }
 
-    /** Returns a task that collects the pixels of all processed images in memory. */
+    /**
+     * Returns a task that collects the pixels of all processed images in memory.
+     *
+     * <p>All processed images must fit into memory together. For a large collection, resize the images first or use
+     * {@link #save(Path, String)}.
+     *
+     * @return a lazy task with one result per image in the order of {@link #names()}, in which skipped images have a
+     *     null value
+     */
     public Task<List<Processed<Raster>>> rasters() {
         return Task.gather(rasterTasks().toList());
     }
@@ -176,12 +223,23 @@ public final class ImageBag {
                 .orElseGet(() -> Task.call(ofFile, work, source.name())));
     }
 
-    /** Returns a task that segments each processed image with the given algorithm. */
+    /**
+     * Returns a task that segments each processed image with the given algorithm.
+     *
+     * @return a lazy task with one result per image in the order of {@link #names()}, in which skipped images have a
+     *     null value
+     */
     public Task<List<Processed<Segments>>> segment(Segmentation way) {
         return each(ImageTasks::segmentFile, ImageTasks::segment, way);
     }
 
-    /** Returns a task that computes a feature vector for each processed image. */
+    /**
+     * Returns a task that computes a feature vector for each processed image.
+     *
+     * @param feature the descriptor to compute, such as {@code new Feature.Histogram(16)}
+     * @return a lazy task with one result per image in the order of {@link #names()}, in which skipped images have a
+     *     null value
+     */
     public Task<List<Processed<float[]>>> describe(Feature feature) {
         return each(ImageTasks::describeFile, ImageTasks::describe, feature);
     }
@@ -189,6 +247,10 @@ public final class ImageBag {
     /**
      * Returns a task that detects up to {@code most} ORB key points in each processed image. The workers must be able
      * to load OpenCV.
+     *
+     * @return a lazy task with one result per image in the order of {@link #names()}, in which skipped images have a
+     *     null value
+     * @throws IllegalArgumentException if {@code most} is less than 1
      */
     public Task<List<Processed<KeyPoints>>> keyPoints(int most) {
         if (most < 1) {

@@ -29,7 +29,11 @@ public final class Images {
      * read the same absolute paths or URLs, subject to {@code akkord.files.allow}. Files without a supported extension
      * are excluded with a warning and listed by {@link ImageBag#leftOut}.
      *
+     * @param filesFoldersOrGlobs the locations in result order; an image that matches several arguments is included
+     *     once per argument
+     * @return a bag without processing steps, which fails on unreadable images by default
      * @throws io.akkord.image.raster.ImageException if an argument matches no image
+     * @see ImageBag#onDamage
      */
     public static ImageBag files(String... filesFoldersOrGlobs) {
         List<ImageSource> sources = new ArrayList<>();

@@ -63,6 +63,12 @@ public final class Datasets {
      * <p>A restarted program that uses the same name gets an equal dataset, which allows its named trainings to resume.
      * Creating the dataset fails if the table files or images have changed since the name was first used. Datasets from
      * Java arrays do not need a name.
+     *
+     * <p>An unnamed dataset is stored again on every run of the program. Changes to array files are not detected, so a
+     * named dataset from a chunked array keeps its original rows.
+     *
+     * @param graph the name of the graph that stores the rows; use a separate name for each dataset
+     * @see Dataset#delete
      */
     public Datasets named(String graph) {
         return new Datasets(session, Optional.of(GraphId.of(graph)), partitionBytes);
@@ -71,6 +77,10 @@ public final class Datasets {
     /**
      * Returns a copy with the given approximate heap size of one partition. The default is 32 MiB.
      *
+     * <p>Reduce the size if preprocessing makes the rows much larger, for example when a custom step converts thousands
+     * of sparse features to dense rows.
+     *
+     * @param bytes the size in bytes, measured before preprocessing
      * @throws LearnException if {@code bytes} is not positive
      */
     public Datasets withPartitionBytes(long bytes) {
@@ -83,7 +93,11 @@ public final class Datasets {
     /**
      * Starts a dataset from Java arrays, which this method copies immediately.
      *
+     * <p>Equal values produce an equal dataset, so a named training can resume without {@link #named}. The stored rows
+     * are retained for a week after their last use.
+     *
      * @param rows one array of features per row, all of equal length, with NaN for missing values
+     * @return a builder whose features are named {@code x0}, {@code x1} and so on by default
      */
     public ArrayData of(double[][] rows) {
         Rows all = Rows.of(rows);
@@ -101,6 +115,20 @@ public final class Datasets {
     /**
      * Starts a dataset from a table. Numeric, boolean, date and time columns become numeric features, string columns
      * become string features, and NULL becomes a missing value.
+     *
+     * <p>Dates and timestamps become seconds since 1970, and times become seconds since midnight. A timestamp without a
+     * time zone is interpreted as UTC. Numbers are stored as doubles, so cast codes of 16 or more digits to
+     * {@code VARCHAR}.
+     *
+     * <pre>{@code
+     * Dataset flats = Datasets.in(akkord)
+     *         .of(Tables.in(akkord).csv("flats.csv"))
+     *         .features("area", "city")
+     *         .number("rent");
+     * }</pre>
+     *
+     * @param table the table with the features and the label, which is computed by the builder's final call
+     * @return a builder that uses every column except the label as a feature by default
      */
     public TableData of(Table table) {
         return new TableData(this, table, List.of(), Optional.empty(), Optional.empty());
@@ -114,9 +142,13 @@ public final class Datasets {
     /**
      * Starts a dataset from the images in a directory and its subdirectories.
      *
+     * <p>Each image becomes one row of pixel values from 0 to 1, in channel, height, width order. For classification,
+     * place the images of each class in a separate subdirectory.
+     *
      * @param folder the path or URL of the directory
      * @param width the width in pixels to which every image is stretched
      * @param height the height in pixels to which every image is stretched
+     * @return a builder that reads three color channels by default
      */
     public ImageData images(String folder, int width, int height) {
         return new ImageData(this, folder, new Pixels(3, height, width), Optional.empty());

@@ -91,7 +91,10 @@ public final class Inference {
     /**
      * Returns a copy that adds one probability column per class to result tables, such as {@code probability_red}.
      *
+     * <p>This option corresponds to {@code predict_proba} in scikit-learn and does not affect arrays or bags.
+     *
      * @throws LearnException if the model is a regression model
+     * @see #probabilities(Chunked)
      */
     public Inference withProbabilities() {
         requireClasses();
@@ -105,7 +108,13 @@ public final class Inference {
      * <p>Features are matched to columns by name, and other columns are passed through. This method plans the table's
      * query immediately, but computes the predictions lazily.
      *
+     * <p>Values are converted to the model's feature types, so a string that contains a plain number is accepted for a
+     * numeric feature. If the model expects {@code x0}, {@code x1} and so on and the table has no such columns, all
+     * columns are used in order.
+     *
+     * @param table the raw rows, to which the model applies its own preprocessing steps
      * @throws LearnException if the table lacks a feature of the model
+     * @see #withProbabilities()
      */
     public Table predict(Table table) {
         Query query = table.tasks().query();
@@ -124,6 +133,10 @@ public final class Inference {
 
     /**
      * Returns a lazy bag that pairs each record with its prediction. Features are matched to record components by name.
+     *
+     * @param bag the raw records, whose partitioning the result preserves
+     * @param type the record class, which may have components that the model does not use
+     * @throws LearnException if the record class lacks a feature of the model
      */
     public <R extends Record> Bag<Predicted<R>> predict(Bag<R> bag, Class<R> type) {
         Task<FeatureColumns> features = Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout));
@@ -133,7 +146,13 @@ public final class Inference {
                         .toList());
     }
 
-    /** Returns a lazy one-dimensional array with the predicted number or class index of each input row. */
+    /**
+     * Returns a lazy one-dimensional array with the predicted number or class index of each input row.
+     *
+     * @param array the input, whose first axis indexes the rows and whose other axes must match the model's features
+     * @return an array of doubles, in which a class index refers to {@code model.target().classes()}
+     * @see #predictAsTable
+     */
     public Chunked predict(Chunked array) {
         Chunked rows = byRows(array);
         return Create.fromTasks(
@@ -145,6 +164,7 @@ public final class Inference {
     /**
      * Returns a lazy matrix of probabilities with one row per input row and one column per class.
      *
+     * @param array the input, whose first axis indexes the rows and whose other axes must match the model's features
      * @throws LearnException if the model is a regression model
      */
     public Chunked probabilities(Chunked array) {
@@ -158,7 +178,11 @@ public final class Inference {
                 predictions(rows).map(each -> each.map(Blocks::probabilities)).toList());
     }
 
-    /** Returns a lazy table with the prediction for each row of an array, in the order of the array. */
+    /**
+     * Returns a lazy table with the prediction for each row of an array, in the order of the array.
+     *
+     * @param array the input, whose first axis indexes the rows and whose other axes must match the model's features
+     */
     public Table predictAsTable(Chunked array) {
         Task<PredictionColumns> columns = Task.literal(columnsAfter(List.of()));
         return table(
@@ -170,6 +194,9 @@ public final class Inference {
     /**
      * Returns a lazy table with the columns {@code file} and {@code prediction}. Images are stretched or cropped as the
      * model requires.
+     *
+     * <p>The calling program lists the files immediately. Workers read the images in batches when the table is
+     * computed, so their {@code akkord.files.allow} setting must permit the location.
      *
      * @param url the path or URL of one image, or of a directory that is searched recursively
      */

@@ -33,8 +33,15 @@ public final class Models {
     /**
      * Saves a model to a directory that does not exist, is empty, or already contains the same model.
      *
+     * <p>This method writes in the calling thread and needs no session. Saving the same model again succeeds, so a
+     * restarted program can repeat the call.
+     *
+     * @param model the fitted model, which is saved with its preprocessing steps
+     * @param url the path or URL of the model's directory
      * @return the absolute path or URL of the directory
      * @throws LearnException if the directory has other content or cannot be written
+     * @see #replace
+     * @see #saving
      */
     public static String save(Model model, String url) {
         return write(model, url, false);
@@ -44,19 +51,45 @@ public final class Models {
      * Saves a model like {@link #save}, but also overwrites a different model. Files that do not belong to a model are
      * never overwritten.
      *
+     * @param model the fitted model, which is saved with its preprocessing steps
+     * @param url the path or URL of the model's directory
      * @return the absolute path or URL of the directory
+     * @throws LearnException if the directory contains unrelated files or cannot be written
      */
     public static String replace(Model model, String url) {
         return write(model, url, true);
     }
 
-    /** Returns an effect that runs {@link #save} on a worker. A relative path is resolved in the calling program. */
+    /**
+     * Returns an effect that runs {@link #save} on a worker. A relative path is resolved in the calling program.
+     *
+     * <p>An effect is a task that changes external state. Nothing is written until a session computes the task, and the
+     * model is not downloaded to the calling program.
+     *
+     * <pre>{@code
+     * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");
+     * akkord.compute(Models.saving(Forest.ofTrees(100).fit(data), "wine-model"));
+     * }</pre>
+     *
+     * @param model the task that produces the model, typically a training
+     * @param url the path or URL of the directory, which the workers' {@code akkord.files.allow} setting must permit
+     * @return a task that produces the absolute path or URL of the directory
+     */
     public static Task<String> saving(Task<Model> model, String url) {
         return Task.combine(Models::save, model, Task.literal(Storage.absolute(url)))
                 .effect();
     }
 
-    /** Returns an effect that runs {@link #replace} on a worker. A relative path is resolved in the calling program. */
+    /**
+     * Returns an effect that runs {@link #replace} on a worker. A relative path is resolved in the calling program.
+     *
+     * <p>An effect is a task that changes external state. Nothing is written until a session computes the task, and the
+     * model is not downloaded to the calling program.
+     *
+     * @param model the task that produces the model, typically a training
+     * @param url the path or URL of the directory, which the workers' {@code akkord.files.allow} setting must permit
+     * @return a task that produces the absolute path or URL of the directory
+     */
     public static Task<String> replacing(Task<Model> model, String url) {
         return Task.combine(Models::replace, model, Task.literal(Storage.absolute(url)))
                 .effect();
@@ -68,7 +101,10 @@ public final class Models {
      *
      * @param url the path or URL of a saved model's directory, its {@code model.json}, an {@code .onnx} file, or a
      *     LightGBM text file
+     * @return the model, including any preprocessing steps that were saved with it
      * @throws LearnException if the model is missing, damaged, or in an unknown or newer format
+     * @see Model#function()
+     * @see Inference
      */
     public static Model load(String url) {
         String place = Storage.absolute(url).replaceFirst("/model\\.json$", "");

@@ -56,6 +56,11 @@ public final class TableData {
     /**
      * Returns a copy that uses only the given columns as features. By default, every column is a feature except the
      * label, weight, time and group columns.
+     *
+     * @param columns the feature columns, which replace any earlier selection and must not include the label or weight
+     *     column
+     * @throws LearnException if no column is given
+     * @throws io.akkord.table.schema.TableException if a column is listed twice
      */
     public TableData features(String... columns) {
         if (columns.length == 0) {
@@ -64,7 +69,11 @@ public final class TableData {
         return new TableData(datasets, table, Names.requireDistinct(List.of(columns)), weights, splitKey);
     }
 
-    /** Returns a copy that reads sample weights from a numeric column. Rows with a weight of 0 are dropped. */
+    /**
+     * Returns a copy that reads sample weights from a numeric column. Rows with a weight of 0 are dropped.
+     *
+     * @param column a column of finite, non-negative weights ({@code sample_weight} in scikit-learn)
+     */
     public TableData weights(String column) {
         return new TableData(datasets, table, features, Optional.of(column), splitKey);
     }
@@ -73,6 +82,8 @@ public final class TableData {
      * Returns a copy that splits by time, so that the training rows of every split and fold precede the test rows.
      *
      * @param column a column of dates, timestamps or numbers, which is a feature only if {@link #features} lists it
+     * @throws LearnException if a time or group column is already set
+     * @see Dataset#folds
      */
     public TableData times(String column) {
         return splitBy(new SplitKey(column, true, 0));
@@ -101,6 +112,8 @@ public final class TableData {
      *
      * @param column the column that identifies the group, such as a patient ID, which is a feature only if
      *     {@link #features} lists it
+     * @throws LearnException if a time or group column is already set
+     * @see Dataset#folds
      */
     public TableData groups(String column) {
         return splitBy(new SplitKey(column, false, 0));
@@ -118,8 +131,13 @@ public final class TableData {
      * Creates a classification dataset whose labels come from a string, numeric or boolean column. This method blocks
      * until the rows have been validated and stored.
      *
+     * <p>A dataset whose labels are all equal can be used for evaluation, but not for training.
+     *
+     * @param column the label column, which must not be listed in {@link #features}
+     * @return a reference to the stored rows, which are retained like any finished graph
      * @throws LearnException if a label is missing, a number is infinite, a weight is negative, or a column has an
      *     unsupported type
+     * @see Datasets#named
      */
     public Dataset classes(String column) {
         return stored(Target.classes(column));
@@ -129,8 +147,13 @@ public final class TableData {
      * Creates a regression dataset whose labels come from a numeric column. This method blocks until the rows have been
      * validated and stored.
      *
+     * <p>A dataset whose labels are all equal can be used for evaluation, but not for training.
+     *
+     * @param column the label column, which must not be listed in {@link #features}
+     * @return a reference to the stored rows, which are retained like any finished graph
      * @throws LearnException if a label is missing, a number is infinite, a weight is negative, or a column has an
      *     unsupported type
+     * @see Datasets#named
      */
     public Dataset number(String column) {
         return stored(Target.number(column));

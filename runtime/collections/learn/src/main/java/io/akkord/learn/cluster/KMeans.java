@@ -40,7 +40,15 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
         }
     }
 
-    /** Creates a learner for the given number of clusters ({@code n_clusters} in scikit-learn). */
+    /**
+     * Creates a learner for the given number of clusters ({@code n_clusters} in scikit-learn).
+     *
+     * <p>The centers are dense even if the rows are sparse. {@link #fit} rejects a dataset if the number of clusters
+     * times the number of features exceeds 2^25.
+     *
+     * @param clusters the number of clusters, which must not exceed the number of training rows
+     * @throws LearnException if {@code clusters} is less than 1
+     */
     public static KMeans ofClusters(int clusters) {
         return new KMeans(clusters, 300, 1e-4, 0);
     }
@@ -53,6 +61,9 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
     /**
      * Returns a copy with the given convergence tolerance, relative to the within-cluster variance. The default is
      * 0.0001.
+     *
+     * @param value the limit for the squared movements of the centers at which iteration stops
+     * @throws LearnException if the tolerance is negative or not finite
      */
     public KMeans withTolerance(double value) {
         return new KMeans(clusters, iterations, value, seed);

@@ -148,7 +148,12 @@ public record Dataset(
      * dataset, regardless of how the rows are sorted. Shard sizes differ by at most one row, and rows keep their order
      * within a shard.
      *
+     * <p>With more than one shard, computing the tasks shuffles all rows. Each shard must fit into one worker's memory.
+     *
      * @param piles the number of shards, from 1 to the number of rows
+     * @param seed the random seed for assigning rows to shards
+     * @return one lazy task per shard, which produces dense rows
+     * @throws LearnException if the number of shards is out of range
      */
     public List<Task<Examples>> dealt(int piles, long seed) {
         return dealt(tasks(), piles, seed);
@@ -188,9 +193,13 @@ public record Dataset(
      * dataset has a time column, the latest rows form the test set. If it has a group column, entire groups form the
      * test set.
      *
+     * <p>The default split corresponds to {@code train_test_split} with {@code stratify} in scikit-learn. The number of
+     * test rows is rounded separately for each class, so a rare class may be absent from the test set.
+     *
      * @param testShare the fraction of rows to hold out, strictly between 0 and 1
      * @param seed the random seed; equal seeds produce equal splits
      * @throws LearnException if the fraction is out of range or either set would be empty
+     * @see #folds
      */
     public Split split(double testShare, long seed) {
         requireShare(testShare);
@@ -210,7 +219,13 @@ public record Dataset(
      * set consists of entire groups. With a time column, the test sets are consecutive periods and each training set
      * contains the earlier rows. A rare class may be absent from a training set.
      *
+     * <p>The default folds correspond to {@code StratifiedKFold} in scikit-learn. No stored rows are copied.
+     *
      * @param folds the number of folds, from 2 to the number of rows
+     * @param seed the random seed; equal seeds produce equal folds
+     * @return one split per fold
+     * @throws LearnException if the number of folds is out of range
+     * @see io.akkord.learn.evaluate.CrossValidation
      */
     public List<Split> folds(int folds, long seed) {
         if (folds < 2 || folds > count()) {
@@ -241,7 +256,13 @@ public record Dataset(
      * Returns a stratified random sample, rounding the size of each class up. For a fixed seed, a larger sample
      * contains every smaller sample.
      *
+     * <p>Rows are drawn without replacement and are not copied. Sampling ignores the time or group column, so a sample
+     * may contain only part of a group.
+     *
      * @param share the fraction of rows to keep, greater than 0 and at most 1
+     * @param seed the random seed; equal seeds produce equal samples
+     * @return the sample, or this dataset if the fraction is 1
+     * @throws LearnException if the fraction is out of range
      */
     public Dataset sample(double share, long seed) {
         if (share == 1) {

@@ -33,12 +33,27 @@ public record CrossValidation(List<Evaluation> folds) {
     /**
      * Returns a task that cross-validates a learner on {@code data.folds(folds, 0)}. The folds are trained
      * concurrently.
+     *
+     * <p>This method corresponds to {@code cross_validate} in scikit-learn. To obtain a model for prediction, fit the
+     * learner to the entire dataset separately.
+     *
+     * @param learner the learner, which is fitted once per fold together with its preprocessing steps
+     * @param data the labeled rows; folds are stratified unless the dataset has a time or group column
+     * @param folds the number of folds, from 2 to the number of rows
+     * @return a lazy task that produces the evaluations in fold order, without the fitted models
+     * @throws LearnException if the number of folds is out of range
      */
     public static Task<CrossValidation> of(Learner learner, Dataset data, int folds) {
         return of(learner, data.folds(folds, 0));
     }
 
-    /** Returns a task that cross-validates a learner on the given splits. */
+    /**
+     * Returns a task that cross-validates a learner on the given splits.
+     *
+     * @param learner the learner, which is fitted once per fold together with its preprocessing steps
+     * @param splits one or more splits, for example from {@link Dataset#folds} with a seed of your choice
+     * @return a lazy task that produces the evaluations in fold order, without the fitted models
+     */
     public static Task<CrossValidation> of(Learner learner, List<Split> splits) {
         return of(learner, splits, new Scorer[0]);
     }
@@ -46,12 +61,26 @@ public record CrossValidation(List<Evaluation> folds) {
     /**
      * Returns a cross-validation task that also computes the given metrics, as
      * {@link Evaluation#of(Task, Dataset, Scorer...)} does.
+     *
+     * @param learner the learner, which is fitted once per fold together with its preprocessing steps
+     * @param data the labeled rows; folds are stratified unless the dataset has a time or group column
+     * @param folds the number of folds, from 2 to the number of rows
+     * @param further metrics that are computed only on request, such as the pinball loss or a custom metric
+     * @return a lazy task that produces the evaluations in fold order, without the fitted models
+     * @throws LearnException if the number of folds is out of range
      */
     public static Task<CrossValidation> of(Learner learner, Dataset data, int folds, Scorer... further) {
         return of(learner, data.folds(folds, 0), further);
     }
 
-    /** Returns a task that cross-validates a learner on the given splits and also computes the given metrics. */
+    /**
+     * Returns a task that cross-validates a learner on the given splits and also computes the given metrics.
+     *
+     * @param learner the learner, which is fitted once per fold together with its preprocessing steps
+     * @param splits one or more splits, for example from {@link Dataset#folds} with a seed of your choice
+     * @param further metrics that are computed only on request, such as the pinball loss or a custom metric
+     * @return a lazy task that produces the evaluations in fold order, without the fitted models
+     */
     public static Task<CrossValidation> of(Learner learner, List<Split> splits, Scorer... further) {
         return Task.gather(splits.stream()
                         .map(split -> Evaluation.of(learner.fit(split.training()), split.test(), further))
@@ -74,7 +103,14 @@ public record CrossValidation(List<Evaluation> folds) {
         return folds.stream().map(metric::of).toList();
     }
 
-    /** Returns the unweighted mean of a metric over the folds. */
+    /**
+     * Returns the unweighted mean of a metric over the folds.
+     *
+     * <p>The result is NaN if the metric is undefined in any fold.
+     *
+     * @throws LearnException if the metric does not apply to the model
+     * @see #pooled()
+     */
     public double mean(Metric metric) {
         return meanOf(metric::of);
     }
@@ -88,7 +124,14 @@ public record CrossValidation(List<Evaluation> folds) {
         return folds.stream().mapToDouble(score).average().orElseThrow();
     }
 
-    /** Returns the population standard deviation of a metric over the folds. */
+    /**
+     * Returns the population standard deviation of a metric over the folds.
+     *
+     * <p>The result is NaN if the metric is undefined in any fold.
+     *
+     * @throws LearnException if the metric does not apply to the model
+     * @see #pooled()
+     */
     public double spread(Metric metric) {
         return spreadOf(metric::of);
     }

@@ -60,12 +60,24 @@ public record Evaluation(
     /**
      * Returns a task that evaluates a model on a labeled dataset, one partition at a time. Features and classes are
      * matched by name, and additional features are ignored.
+     *
+     * @param model the model, which applies its own preprocessing steps to the test rows
+     * @param test labeled rows that were not used for training, with at most 2,000 classes
+     * @return a lazy task whose result is checkpointed
+     * @see CrossValidation
      */
     public static Task<Evaluation> of(Task<Model> model, Dataset test) {
         return of(model, test, new Scorer[0]);
     }
 
-    /** Returns a task that evaluates an already fitted model, like {@link #of(Task, Dataset)}. */
+    /**
+     * Returns a task that evaluates an already fitted model, like {@link #of(Task, Dataset)}.
+     *
+     * @param model the model, which applies its own preprocessing steps to the test rows
+     * @param test labeled rows that were not used for training, with at most 2,000 classes
+     * @return a lazy task whose result is checkpointed
+     * @see CrossValidation
+     */
     public static Task<Evaluation> of(Model model, Dataset test) {
         return of(Task.literal(model), test);
     }
@@ -73,6 +85,12 @@ public record Evaluation(
     /**
      * Returns an evaluation task that also computes the given metrics. The pinball loss, the Poisson deviance and
      * custom metrics are available only if you request them here.
+     *
+     * @param model the model, which applies its own preprocessing steps to the test rows
+     * @param test labeled rows that were not used for training, with at most 2,000 classes
+     * @param further the additional metrics; a custom metric collects all labels and predictions in one task
+     * @return a lazy task whose result is checkpointed
+     * @see CrossValidation
      */
     public static Task<Evaluation> of(Task<Model> model, Dataset test, Scorer... further) {
         Task<Judge> judge = Task.literal(Judge.of(test));
@@ -87,7 +105,15 @@ public record Evaluation(
                 : direct;
     }
 
-    /** Returns a task that evaluates an already fitted model and also computes the given metrics. */
+    /**
+     * Returns a task that evaluates an already fitted model and also computes the given metrics.
+     *
+     * @param model the model, which applies its own preprocessing steps to the test rows
+     * @param test labeled rows that were not used for training, with at most 2,000 classes
+     * @param further the additional metrics; a custom metric collects all labels and predictions in one task
+     * @return a lazy task whose result is checkpointed
+     * @see CrossValidation
+     */
     public static Task<Evaluation> of(Model model, Dataset test, Scorer... further) {
         return of(Task.literal(model), test, further);
     }
@@ -110,12 +136,23 @@ public record Evaluation(
                 target, count + other.count, confusion.plus(other.confusion), both, residuals.plus(other.residuals));
     }
 
-    /** Returns the fraction of rows whose class was predicted correctly. */
+    /**
+     * Returns the fraction of rows whose class was predicted correctly.
+     *
+     * @return a value from 0 to 1, like {@code accuracy_score} in scikit-learn
+     * @throws LearnException if the model is a regression model
+     * @see #balancedAccuracy()
+     */
     public double accuracy() {
         return classes(Metric.ACCURACY).accuracy();
     }
 
-    /** Returns the mean recall of the classes that occur in the test rows. */
+    /**
+     * Returns the mean recall of the classes that occur in the test rows.
+     *
+     * @return a value from 0 to 1 to which rare and frequent classes contribute equally
+     * @throws LearnException if the model is a regression model
+     */
     public double balancedAccuracy() {
         return classes(Metric.BALANCED_ACCURACY).balancedAccuracy();
     }
@@ -123,23 +160,50 @@ public record Evaluation(
     /**
      * Returns the macro-averaged precision over all classes that occur or are predicted. {@link #confusion()} provides
      * per-class values.
+     *
+     * <p>The mean includes both classes of a binary problem, whereas scikit-learn reports only the positive class by
+     * default. A class whose ratio has a denominator of 0 contributes 0.
+     *
+     * @return a value from 0 to 1, as with {@code average="macro"} in scikit-learn
+     * @throws LearnException if the model is a regression model
+     * @see ConfusionMatrix#precision(String)
      */
     public double precision() {
         return classes(Metric.PRECISION).mean(confusion::precision);
     }
 
-    /** Returns the macro-averaged recall over all classes that occur or are predicted. */
+    /**
+     * Returns the macro-averaged recall over all classes that occur or are predicted.
+     *
+     * <p>The mean includes both classes of a binary problem, whereas scikit-learn reports only the positive class by
+     * default. A class whose ratio has a denominator of 0 contributes 0.
+     *
+     * @return a value from 0 to 1, as with {@code average="macro"} in scikit-learn
+     * @throws LearnException if the model is a regression model
+     * @see ConfusionMatrix#recall(String)
+     */
     public double recall() {
         return classes(Metric.RECALL).mean(confusion::recall);
     }
 
-    /** Returns the macro-averaged F1 score over all classes that occur or are predicted. */
+    /**
+     * Returns the macro-averaged F1 score over all classes that occur or are predicted.
+     *
+     * <p>The mean includes both classes of a binary problem, whereas scikit-learn reports only the positive class by
+     * default. A class whose ratio has a denominator of 0 contributes 0.
+     *
+     * @return a value from 0 to 1, as with {@code average="macro"} in scikit-learn
+     * @throws LearnException if the model is a regression model
+     * @see ConfusionMatrix#f1(String)
+     */
     public double f1() {
         return classes(Metric.F1).mean(confusion::f1);
     }
 
     /**
      * Returns the mean negative logarithm of the probability of the true class. The model must provide probabilities.
+     *
+     * @throws LearnException if the model is a regression model or provides no probabilities
      */
     public double logLoss() {
         return curves(Metric.LOG_LOSS).stream().mapToDouble(Curve::loss).sum() / confusion.total();
@@ -148,6 +212,10 @@ public record Evaluation(
     /**
      * Returns the area under the ROC curve. With more than two classes, the result is the one-vs-rest mean over the
      * classes in the test rows.
+     *
+     * @return a value from 0 to 1, where 0.5 corresponds to guessing, or NaN if the test rows contain only one class
+     * @throws LearnException if the model is a regression model or provides no probabilities
+     * @see #curve(String)
      */
     public double rocAuc() {
         return telling(Metric.ROC_AUC).stream()
@@ -156,12 +224,22 @@ public record Evaluation(
                 .orElse(Double.NaN);
     }
 
-    /** Returns the root mean squared error of a regression model. */
+    /**
+     * Returns the root mean squared error of a regression model.
+     *
+     * @return the error in the unit of the label, with each row counted by its sample weight
+     * @throws LearnException if the model is a classifier
+     */
     public double rmse() {
         return Math.sqrt(numbers(Metric.RMSE).squared() / residuals.weight());
     }
 
-    /** Returns the mean absolute error of a regression model. */
+    /**
+     * Returns the mean absolute error of a regression model.
+     *
+     * @return the error in the unit of the label, with each row counted by its sample weight
+     * @throws LearnException if the model is a classifier
+     */
     public double mae() {
         return numbers(Metric.MAE).absolute() / residuals.weight();
     }
@@ -169,6 +247,9 @@ public record Evaluation(
     /**
      * Returns the coefficient of determination, which is 1 for perfect predictions and 0 for always predicting the
      * mean. The result is NaN if all labels are equal.
+     *
+     * @return a value of at most 1, which is negative if the model is worse than predicting the mean of the test labels
+     * @throws LearnException if the model is a classifier
      */
     public double rSquared() {
         return numbers(Metric.R_SQUARED).variation() == 0
@@ -181,12 +262,20 @@ public record Evaluation(
         return curves(Metric.ROC_AUC).get(target.indexOf(label));
     }
 
-    /** Returns an SVG plot of the ROC curves that {@link #rocAuc()} averages. */
+    /**
+     * Returns an SVG plot of the ROC curves that {@link #rocAuc()} averages.
+     *
+     * @throws LearnException if the model is a regression model or provides no probabilities
+     */
     public String rocSvg() {
         return CurvePicture.roc(telling(Metric.ROC_AUC));
     }
 
-    /** Returns an SVG plot of the precision-recall curve of each class in the test rows. */
+    /**
+     * Returns an SVG plot of the precision-recall curve of each class in the test rows.
+     *
+     * @throws LearnException if the model is a regression model or provides no probabilities
+     */
     public String precisionRecallSvg() {
         return CurvePicture.precisionRecall(defined(curves(Metric.ROC_AUC)));
     }

@@ -51,6 +51,9 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
     /**
      * Creates a learner with the given cost ({@code C} in scikit-learn). A typical cost is 1, and lower values shrink
      * the coefficients.
+     *
+     * @param cost the inverse strength of the L2 regularization
+     * @throws io.akkord.learn.data.LearnException unless the cost is positive and finite
      */
     public static LogisticRegression ofCost(double cost) {
         return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, USUAL_PILE_BYTES);
@@ -67,6 +70,11 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
     /**
      * Returns a copy with the given maximum number of passes over the data ({@code max_iter} in scikit-learn). The
      * default is 5,000.
+     *
+     * <p>If training fails to converge, allow more passes, lower the cost, raise the tolerance, or scale the features.
+     *
+     * @param most the number of passes after which an unconverged training fails
+     * @throws io.akkord.learn.data.LearnException if {@code most} is less than 1
      */
     public LogisticRegression withPasses(int most) {
         return new LogisticRegression(cost, tolerance, most, pileBytes);

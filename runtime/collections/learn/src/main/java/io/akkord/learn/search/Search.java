@@ -73,7 +73,12 @@ public record Search(
         }
     }
 
-    /** Creates a five-fold search over the given candidates, which may use different algorithms. */
+    /**
+     * Creates a five-fold search over the given candidates, which may use different algorithms.
+     *
+     * @param candidates from 1 to 10,000 candidates, of which the earliest wins a tie
+     * @throws LearnException if the number of candidates is out of range
+     */
     public static Search among(List<Candidate> candidates) {
         return new Search(candidates, Optional.empty(), 5, 1, 0);
     }
@@ -81,8 +86,14 @@ public record Search(
     /**
      * Creates a grid search over all combinations of values, like scikit-learn's {@code GridSearchCV}.
      *
+     * <p>Without halving, the search fits every combination once per fold and then refits the winner. For example, 12
+     * combinations with the default of five folds require 61 fits.
+     *
+     * @param space the base learner and a list of values for each hyperparameter to vary
      * @throws LearnException if a hyperparameter is a range rather than a list, or there are more than 10,000
      *     combinations
+     * @see #random
+     * @see #withHalving
      */
     public static Search grid(Space<? extends Learner> space) {
         return among(space, space.grid());
@@ -91,6 +102,10 @@ public record Search(
     /**
      * Creates a search over distinct, randomly drawn candidates, like scikit-learn's {@code RandomizedSearchCV}. A
      * small space may yield fewer candidates than requested.
+     *
+     * @param space the base learner and a list or range of values for each hyperparameter to vary
+     * @param candidates the number of candidates to draw, from 1 to 10,000
+     * @param seed the seed for drawing candidates, which is independent of the {@linkplain #withSeed seed for folds}
      */
     public static Search random(Space<? extends Learner> space, int candidates, long seed) {
         return among(space, space.random(candidates, seed));
@@ -105,6 +120,8 @@ public record Search(
     /**
      * Returns a copy that optimizes the given metric. The default is accuracy for classification and R squared for
      * regression.
+     *
+     * @param value the metric ({@code scoring} in scikit-learn), which {@link #run} checks against the dataset's target
      */
     public Search withMetric(Metric value) {
         return new Search(candidates, Optional.of(value), folds, factor, seed);
@@ -113,6 +130,8 @@ public record Search(
     /**
      * Returns a copy that optimizes the given metric. The default is accuracy for classification and R squared for
      * regression.
+     *
+     * @param value the metric ({@code scoring} in scikit-learn), which {@link #run} checks against the dataset's target
      */
     public Search withMetric(Scorer value) {
         return value instanceof Metric plain
@@ -123,6 +142,9 @@ public record Search(
     /**
      * Returns a copy with the given number of {@linkplain Dataset#folds folds}, which respect the dataset's time or
      * group column. The default is 5.
+     *
+     * @param value the number of folds ({@code cv} in scikit-learn), which must not exceed the number of rows
+     * @throws LearnException if {@code value} is less than 2
      */
     public Search withFolds(int value) {
         return new Search(candidates, metric, value, factor, seed, scorer);
@@ -134,7 +156,12 @@ public record Search(
      * <p>All candidates start on a sample. Each subsequent round divides the number of candidates by the factor and
      * multiplies the number of rows by the factor. The last round uses all rows.
      *
+     * <p>The number of rounds is limited so that the first sample has at least 50 training rows and an average of 10
+     * rows per class. Halving therefore has no effect on a very small dataset.
+     *
      * @param value the factor, typically 3; the default of 1 disables halving
+     * @throws LearnException if the factor is less than 1
+     * @see #entrants
      */
     public Search withHalving(int value) {
         return new Search(candidates, metric, folds, value, seed, scorer);
@@ -153,6 +180,13 @@ public record Search(
      *
      * <p>Trials have fixed task keys so that {@code akkord status} can show them. A graph can therefore contain only
      * one task from this method.
+     *
+     * <p>To resume after a crash without repeating finished trials, name the dataset and compute the task under a graph
+     * name.
+     *
+     * @param data the labeled rows for cross-validation and for refitting the winner
+     * @throws LearnException if the labels are absent or all equal, the metric does not suit the target, or the folds
+     *     cannot be created
      */
     public Task<SearchResult> run(Dataset data) {
         return start(data, true);
@@ -161,6 +195,10 @@ public record Search(
     /**
      * Returns a task that produces only the winning model. Unlike {@link #run}, this method can be used repeatedly in
      * one graph.
+     *
+     * @param data the labeled rows for cross-validation and for refitting the winner
+     * @throws LearnException if the labels are absent or all equal, the metric does not suit the target, or the folds
+     *     cannot be created
      */
     @Override
     public Task<Model> fit(Dataset data) {

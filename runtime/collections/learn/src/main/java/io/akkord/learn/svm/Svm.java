@@ -58,7 +58,14 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         Require.within("the number of rows in a shard", pileRows, FEWEST_PILE_ROWS, Solver.MOST_ROWS);
     }
 
-    /** Creates a learner with the radial basis function kernel {@code exp(-gamma |x - y|^2)}. */
+    /**
+     * Creates a learner with the radial basis function kernel {@code exp(-gamma |x - y|^2)}.
+     *
+     * <p>By default, the cost is 1, gamma is derived from the training data, and the model provides no probabilities.
+     * Above 250,000 rows or 128 MiB, training logs a warning and approximates the optimum with a cascade.
+     *
+     * @see LinearSvm
+     */
     public static Svm rbf() {
         return of(Solver.of(Solver.Kernel.RBF, 1));
     }
@@ -101,6 +108,9 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     /**
      * Returns a copy that calibrates class probabilities on five folds, which requires five additional fits. The model
      * then predicts the most probable class.
+     *
+     * <p>This option corresponds to {@code probability=True} in scikit-learn, and is required for the log loss and ROC
+     * AUC. With this option, {@link #fit} rejects a regression dataset.
      */
     public Svm withProbabilities() {
         return new Svm(solver, true, pileRows, seed);

@@ -77,6 +77,10 @@ public record Boosting(
     /**
      * Creates a learner with the given number of rounds, a learning rate of 0.1, and at most 31 leaves of at least 20
      * rows per tree.
+     *
+     * @param rounds the maximum number of rounds ({@code num_iterations} in LightGBM)
+     * @throws io.akkord.learn.data.LearnException if {@code rounds} is less than 1
+     * @see #withEarlyStopping
      */
     public static Boosting ofRounds(int rounds) {
         return new Boosting(
@@ -88,7 +92,12 @@ public record Boosting(
                 0);
     }
 
-    /** Returns a copy with the given learning rate, which must be greater than 0 and at most 1. The default is 0.1. */
+    /**
+     * Returns a copy with the given learning rate, which must be greater than 0 and at most 1. The default is 0.1.
+     *
+     * @param value the factor that scales each tree ({@code learning_rate} in LightGBM); lower rates need more rounds
+     * @throws io.akkord.learn.data.LearnException if the rate is out of range
+     */
     public Boosting withRate(double value) {
         return new Boosting(rounds, value, growth, stretch, pileBytes, seed, options);
     }
@@ -96,6 +105,9 @@ public record Boosting(
     /**
      * Returns a copy with the given maximum tree depth ({@code max_depth} in scikit-learn). The depth is unlimited by
      * default.
+     *
+     * @param depth the depth limit, which applies in addition to the {@linkplain #withLeaves leaf limit}
+     * @throws io.akkord.learn.data.LearnException if the depth is less than 1
      */
     public Boosting withDepth(int depth) {
         return with(growth.withDepth(depth));
@@ -104,6 +116,9 @@ public record Boosting(
     /**
      * Returns a copy with the given maximum number of leaves per tree ({@code max_leaf_nodes} in scikit-learn). The
      * default is 31.
+     *
+     * @param leaves the leaf limit, from 2 to 131,072 ({@code num_leaves} in LightGBM)
+     * @throws io.akkord.learn.data.LearnException if the limit is out of range
      */
     public Boosting withLeaves(int leaves) {
         return with(growth.withLeaves(leaves));
@@ -112,6 +127,10 @@ public record Boosting(
     /**
      * Returns a copy with the given minimum number of rows per leaf ({@code min_samples_leaf} in scikit-learn). The
      * default is 20.
+     *
+     * @param rows the minimum leaf size; larger leaves reduce overfitting, but can prevent all splits in a small
+     *     dataset
+     * @throws io.akkord.learn.data.LearnException if {@code rows} is less than 1
      */
     public Boosting withLeafRows(int rows) {
         return with(growth.withLeafRows(rows));
@@ -120,6 +139,9 @@ public record Boosting(
     /**
      * Returns a copy that considers the given fraction of the features at each split ({@code max_features} in
      * scikit-learn). The default is 1.
+     *
+     * @param share a fraction greater than 0 and at most 1
+     * @throws io.akkord.learn.data.LearnException if the fraction is out of range
      */
     public Boosting withFeatureShare(double share) {
         return with(growth.withFeatureShare(share));
@@ -159,6 +181,9 @@ public record Boosting(
     /**
      * Returns a copy that minimizes the absolute error. The model then predicts the median, which is robust to
      * outliers.
+     *
+     * <p>This loss replaces any loss selected earlier and applies only to regression. {@link #fit} rejects a dataset
+     * with class labels.
      */
     public Boosting withAbsoluteLoss() {
         return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.ABSOLUTE, 0, 0.5)));
@@ -167,6 +192,12 @@ public record Boosting(
     /**
      * Returns a copy that predicts a quantile strictly between 0 and 1. With 0.9, about nine in ten labels are at most
      * the prediction.
+     *
+     * <p>This loss replaces any loss selected earlier and applies only to regression. {@link #fit} rejects a dataset
+     * with class labels.
+     *
+     * @param quantile the quantile to predict, where 0.5 is the median ({@code alpha} in LightGBM)
+     * @throws io.akkord.learn.data.LearnException if the quantile is out of range
      */
     public Boosting withQuantileLoss(double quantile) {
         Require.that(quantile > 0 && quantile < 1, "the quantile", quantile, "a number between 0 and 1");
@@ -176,6 +207,9 @@ public record Boosting(
     /**
      * Returns a copy that minimizes the Poisson loss, for counts or rates. Labels must not be negative, and predictions
      * are always positive.
+     *
+     * <p>This loss replaces any loss selected earlier and applies only to regression. {@link #fit} rejects a dataset
+     * with class labels.
      */
     public Boosting withPoissonLoss() {
         return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.POISSON, 0, 0)));
@@ -184,6 +218,9 @@ public record Boosting(
     /**
      * Returns a copy that treats the given numeric features as unordered categories. String features are always
      * categorical.
+     *
+     * @param features the names of features that contain codes, such as postal codes; training rejects integers above
+     *     2^53
      */
     public Boosting withCategories(String... features) {
         return with(given().withCategories(List.of(features)));
@@ -192,6 +229,12 @@ public record Boosting(
     /**
      * Returns a copy that stops when the validation loss has not improved for {@code patience} rounds, and keeps the
      * rounds up to the best loss. By default, 10% of the rows are held out for validation.
+     *
+     * <p>Early stopping is disabled by default. The validation losses are available from {@link Model#learningCurve()}.
+     *
+     * @param patience the number of rounds to wait for an improvement ({@code early_stopping_round} in LightGBM)
+     * @throws io.akkord.learn.data.LearnException if {@code patience} is less than 1
+     * @see #withValidationShare
      */
     public Boosting withEarlyStopping(int patience) {
         Require.atLeast("the patience", patience, 1);
@@ -201,6 +244,12 @@ public record Boosting(
     /**
      * Returns a copy that holds out the given fraction of the rows for validation and records a
      * {@linkplain Model#learningCurve() learning curve}.
+     *
+     * <p>The validation rows are not used for fitting. Validation does not shorten training unless you also call
+     * {@link #withEarlyStopping}.
+     *
+     * @param share a fraction strictly between 0 and 1 ({@code validation_fraction} in scikit-learn)
+     * @throws io.akkord.learn.data.LearnException if the fraction is out of range
      */
     public Boosting withValidationShare(double share) {
         Require.that(share > 0 && share < 1, "the validation share", share, "a number between 0 and 1");
@@ -210,6 +259,8 @@ public record Boosting(
     /**
      * Returns a copy that validates on a separate dataset and records a learning curve. The validation rows pass
      * through the same preprocessing steps as the training rows.
+     *
+     * @param rows the validation set, which replaces any {@linkplain #withValidationShare validation share} set earlier
      */
     public Boosting withValidation(Dataset rows) {
         return with(given().withValidation(0, Optional.of(rows)));

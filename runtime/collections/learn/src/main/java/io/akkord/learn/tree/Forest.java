@@ -61,6 +61,12 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
     /**
      * Creates a learner with the given number of trees ({@code n_estimators} in scikit-learn). Trees grow until their
      * leaves are pure or they reach the {@linkplain #withLeaves leaf limit}.
+     *
+     * <p>The dataset's target determines whether the forest acts like scikit-learn's {@code RandomForestClassifier} or
+     * {@code RandomForestRegressor}.
+     *
+     * @param trees the number of trees, which also determines the default leaf limit
+     * @throws io.akkord.learn.data.LearnException if {@code trees} is less than 1
      */
     public static Forest ofTrees(int trees) {
         return new Forest(trees, Growth.of(USUAL_LEAVES, 1), DatasetShards.USUAL_BYTES, 0);
@@ -69,6 +75,9 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
     /**
      * Returns a copy with the given maximum tree depth ({@code max_depth} in scikit-learn). The depth is unlimited by
      * default.
+     *
+     * @param depth the depth limit, which applies in addition to the {@linkplain #withLeaves leaf limit}
+     * @throws io.akkord.learn.data.LearnException if the depth is less than 1
      */
     public Forest withDepth(int depth) {
         return with(growth.withDepth(depth));
@@ -78,6 +87,9 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
      * Returns a copy with the given maximum number of leaves per tree ({@code max_leaf_nodes} in scikit-learn). Splits
      * with the highest gain are made first. The default is about four million divided by the number of trees, clamped
      * to the range 4,096 to 131,072.
+     *
+     * @param most the leaf limit, from 2 to 131,072
+     * @throws io.akkord.learn.data.LearnException if the limit is out of range
      */
     public Forest withLeaves(int most) {
         return new Forest(
@@ -91,6 +103,10 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
     /**
      * Returns a copy with the given minimum number of sampled rows per leaf ({@code min_samples_leaf} in scikit-learn).
      * The default is 1.
+     *
+     * @param rows the minimum leaf size; larger leaves reduce overfitting, but can prevent all splits in a small
+     *     dataset
+     * @throws io.akkord.learn.data.LearnException if {@code rows} is less than 1
      */
     public Forest withLeafRows(int rows) {
         return with(growth.withLeafRows(rows));
@@ -100,6 +116,9 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
      * Returns a copy that considers the given fraction of the features at each split ({@code max_features} in
      * scikit-learn). By default, classification considers the square root of the feature count, and regression
      * considers all features.
+     *
+     * @param share a fraction greater than 0 and at most 1
+     * @throws io.akkord.learn.data.LearnException if the fraction is out of range
      */
     public Forest withFeatureShare(double share) {
         return with(growth.withFeatureShare(share));

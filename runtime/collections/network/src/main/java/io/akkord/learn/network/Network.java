@@ -91,6 +91,14 @@ public record Network(
     /**
      * Creates a network with the given hidden layers. By default, training uses Adam with a learning rate of 0.001, 200
      * epochs, batches of 200 rows, and one shard.
+     *
+     * <p>The layers are checked against the shape of the rows when you call {@link #fit}.
+     *
+     * <pre>{@code
+     * Network network = Network.of(Layer.flatten(), Layer.dense(128), Layer.relu()).withEpochs(50);
+     * }</pre>
+     *
+     * @param layers the hidden layers in order, without the output layer, which Akkord appends
      */
     public static Network of(Layer... layers) {
         return new Network(
@@ -100,6 +108,11 @@ public record Network(
     /**
      * Creates a multilayer perceptron with ReLU activations and the given layer sizes ({@code hidden_layer_sizes} in
      * scikit-learn).
+     *
+     * <p>Each row is flattened first, so the network also accepts images. The training defaults are those of
+     * {@link #of}.
+     *
+     * @param units the number of units in each hidden layer, starting at the input
      */
     public static Network dense(int... units) {
         Stream<Layer> hidden = IntStream.of(units).boxed().flatMap(each -> Stream.of(Layer.dense(each), Layer.relu()));
@@ -111,19 +124,33 @@ public record Network(
         return new Network(layers, value, loss, epochs, batch, shards, augmentation, device, seed, validation);
     }
 
-    /** Returns a copy with the given loss function, which must suit the dataset's target. */
+    /**
+     * Returns a copy with the given loss function, which must suit the dataset's target.
+     *
+     * @param value the loss that replaces the default, which is cross-entropy for classification and the squared error
+     *     for regression
+     */
     public Network withLoss(Loss value) {
         return new Network(
                 layers, optimiser, Optional.of(value), epochs, batch, shards, augmentation, device, seed, validation);
     }
 
-    /** Returns a copy with the given number of epochs ({@code max_iter} in scikit-learn). The default is 200. */
+    /**
+     * Returns a copy with the given number of epochs ({@code max_iter} in scikit-learn). The default is 200.
+     *
+     * @param value the maximum number of passes over the training rows
+     * @throws io.akkord.learn.data.LearnException if {@code value} is less than 1
+     * @see #withEarlyStopping
+     */
     public Network withEpochs(int value) {
         return new Network(layers, optimiser, loss, value, batch, shards, augmentation, device, seed, validation);
     }
 
     /**
      * Returns a copy with the given maximum batch size ({@code batch_size} in scikit-learn). The default is 200 rows.
+     *
+     * @param rows the number of rows per training step, counted over all {@linkplain #withShards shards}
+     * @throws io.akkord.learn.data.LearnException if {@code rows} is less than 1
      */
     public Network withBatch(int rows) {
         return new Network(layers, optimiser, loss, epochs, rows, shards, augmentation, device, seed, validation);
@@ -148,7 +175,11 @@ public record Network(
         return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, value, seed, validation);
     }
 
-    /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
+    /**
+     * Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0.
+     *
+     * @param value the seed for initial weights, row order, dropout, augmentation and the validation split
+     */
     public Network withSeed(long value) {
         return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, device, value, validation);
     }
@@ -156,6 +187,12 @@ public record Network(
     /**
      * Returns a copy that stops when the validation loss has not improved for {@code patience} epochs, and keeps the
      * weights of the best epoch.
+     *
+     * <p>Early stopping is disabled by default. The validation losses are available from {@link Model#learningCurve()}.
+     *
+     * @param patience the number of epochs to wait for an improvement ({@code n_iter_no_change} in scikit-learn)
+     * @throws io.akkord.learn.data.LearnException if {@code patience} is less than 1
+     * @see #withValidationShare
      */
     public Network withEarlyStopping(int patience) {
         Require.atLeast("the patience", patience, 1);
@@ -165,6 +202,12 @@ public record Network(
     /**
      * Returns a copy that holds out the given fraction of the rows and records a
      * {@linkplain Model#learningCurve() learning curve}. Early stopping holds out 0.1 by default.
+     *
+     * <p>The validation rows are not used for fitting. Validation does not shorten training unless you also call
+     * {@link #withEarlyStopping}.
+     *
+     * @param share a fraction strictly between 0 and 1 ({@code validation_fraction} in scikit-learn)
+     * @throws io.akkord.learn.data.LearnException if the fraction is out of range
      */
     public Network withValidationShare(double share) {
         return with(new Validation(share, validation.map(Validation::patience).orElse(0)));
