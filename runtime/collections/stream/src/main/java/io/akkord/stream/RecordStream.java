@@ -125,8 +125,8 @@ public final class RecordStream<T> {
     /**
      * Groups the records by key, which makes windows, joins and other stateful operations available.
      *
-     * <p>The keyed operator that follows shuffles its input, so that one task handles all records and state of a key. A
-     * higher parallelism therefore does not speed up a single frequent key. Equal integers are the same key regardless
+     * <p>The keyed operator that follows shuffles its input, so that one task holds all state of a key. Tumbling and
+     * sliding windows reduce the values of each task before the shuffle. Equal integers are the same key regardless
      * of their width. If a redeployed key function returns different values, the new keys start with empty state.
      *
      * @param key returns a non-null string, number, enum or time, or a record or list of those types

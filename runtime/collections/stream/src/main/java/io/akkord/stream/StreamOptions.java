@@ -160,7 +160,7 @@ public final class StreamOptions {
      * process a fixed input or to drain a running stream. This option replaces {@link #availableNow()}.
      *
      * <p>All pending timers fire before the stream finishes. Starting a finished stream again is rejected if its
-     * sources have unread records, but the stream can still be rewound.
+     * sources have unread records, but a stream that uses event time can still be rewound.
      *
      * @see StreamHandle#await()
      */

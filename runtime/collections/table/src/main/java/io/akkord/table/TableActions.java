@@ -117,8 +117,8 @@ public abstract sealed class TableActions permits Table {
     /**
      * Runs the query and returns the number of rows.
      *
-     * <p>The rows are counted on the workers, and each call runs the query again. Use {@link #cache()} if several
-     * actions need the result of an expensive query.
+     * <p>The rows are counted on the workers, and each call runs the query again unless the table is
+     * {@linkplain Table#named named}. Use {@link #cache()} if several actions need the result of an expensive query.
      *
      * @throws TableException if the query fails
      */

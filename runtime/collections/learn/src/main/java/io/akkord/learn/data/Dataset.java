@@ -219,7 +219,8 @@ public record Dataset(
      * set consists of entire groups. With a time column, the test sets are consecutive periods and each training set
      * contains the earlier rows. A rare class may be absent from a training set.
      *
-     * <p>The default folds correspond to {@code StratifiedKFold} in scikit-learn. No stored rows are copied.
+     * <p>With class labels, the default folds correspond to {@code StratifiedKFold} with {@code shuffle=True} in
+     * scikit-learn. No stored rows are copied.
      *
      * @param folds the number of folds, from 2 to the number of rows
      * @param seed the random seed; equal seeds produce equal folds

@@ -38,7 +38,7 @@ public record CrossValidation(List<Evaluation> folds) {
      * learner to the entire dataset separately.
      *
      * @param learner the learner, which is fitted once per fold together with its preprocessing steps
-     * @param data the labeled rows; folds are stratified unless the dataset has a time or group column
+     * @param data the labeled rows; class labels are stratified unless the dataset has a time or group column
      * @param folds the number of folds, from 2 to the number of rows
      * @return a lazy task that produces the evaluations in fold order, without the fitted models
      * @throws LearnException if the number of folds is out of range
@@ -63,7 +63,7 @@ public record CrossValidation(List<Evaluation> folds) {
      * {@link Evaluation#of(Task, Dataset, Scorer...)} does.
      *
      * @param learner the learner, which is fitted once per fold together with its preprocessing steps
-     * @param data the labeled rows; folds are stratified unless the dataset has a time or group column
+     * @param data the labeled rows; class labels are stratified unless the dataset has a time or group column
      * @param folds the number of folds, from 2 to the number of rows
      * @param further metrics that are computed only on request, such as the pinball loss or a custom metric
      * @return a lazy task that produces the evaluations in fold order, without the fitted models
