@@ -1,6 +1,7 @@
 package io.akkord.cluster.scaling.slurm;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.scaling.Pool;
 import io.akkord.cluster.scaling.WorkerCommand;
 import java.util.ArrayList;
@@ -45,14 +46,15 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
                 "#SBATCH --signal=B:TERM@120"));
         lines.addAll(header.subList(hasShell ? 1 : 0, header.size()));
         WorkerCommand.environment(HEAP_PERCENT, isSecret ? "" : javaOptions).entrySet().stream()
-                .map(variable -> "export " + variable.getKey() + "=" + quoted(variable.getValue())
+                .map(variable -> "export " + variable.getKey() + "=" + HumanFormat.shellWord(variable.getValue())
                         + (isSecret && variable.getKey().equals("JDK_JAVA_OPTIONS")
                                 ? "\" ${JDK_JAVA_OPTIONS:-}\""
                                 : ""))
                 .sorted()
                 .forEach(lines::add);
-        lines.add("exec " + command.words().stream().map(JobScript::quoted).collect(Collectors.joining(" ")) + " \\");
-        lines.add("  --set " + quoted(command.labelled() + prefix()) + "\"$SLURM_JOB_ID\" \\");
+        lines.add("exec " + command.words().stream().map(HumanFormat::shellWord).collect(Collectors.joining(" "))
+                + " \\");
+        lines.add("  --set " + HumanFormat.shellWord(command.labelled() + prefix()) + "\"$SLURM_JOB_ID\" \\");
         lines.add("  --set \"akkord.host=\\\"${AKKORD_WORKER_HOST:-" + usualHost() + "}\\\"\"");
         return String.join("\n", lines) + "\n";
     }
@@ -61,9 +63,5 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
     private String usualHost() {
         boolean isLoopback = pool.coordinators().get(0).host().matches("localhost|127\\..*|\\[?::1]?");
         return isLoopback ? "127.0.0.1" : "$(hostname)";
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./:,=@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

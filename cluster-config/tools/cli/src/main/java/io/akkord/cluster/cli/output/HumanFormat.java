@@ -42,9 +42,9 @@ public final class HumanFormat {
         return number + " " + (number == 1 ? singular : plural);
     }
 
-    /** Quotes a word of a suggested command if a shell would otherwise split or expand it. */
+    /** Quotes a word of a command if a shell would otherwise split or expand it. */
     public static String shellWord(String word) {
-        return word.matches("[\\w./:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w./:,=@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Empty if there is no whole. */
