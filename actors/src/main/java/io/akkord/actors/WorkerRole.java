@@ -4,8 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.LeaseKeeper;
+import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.LeaseReply;
@@ -71,8 +71,7 @@ final class WorkerRole {
     }
 
     private static Set<String> rolesAndLabels(Set<String> roles, NodeSettings settings) {
-        Stream<String> labels =
-                Stream.concat(settings.worker().labels().stream(), Stream.of(ClusterVersions.SUPPORTS_NEWEST));
+        Stream<String> labels = Stream.concat(settings.worker().labels().stream(), VersionDiscovery.supported());
         return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
     }
 

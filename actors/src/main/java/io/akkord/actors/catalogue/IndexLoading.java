@@ -6,7 +6,7 @@ import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.api.Results;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.persistence.store.GraphIndex;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class IndexLoading {
 
     /** Whether every coordinator keeps the index. */
     boolean isKept() {
-        return ClusterVersions.get(context.getSystem()).version() >= ClusterVersion.CHECKED_REPLAY;
+        return ClusterVersions.get(context.getSystem()).supports(ClusterFeature.GRAPH_INDEX);
     }
 
     /** Begins to read the index, and tells the catalogue {@link Loaded}. */

@@ -7,7 +7,6 @@ import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.operator.OperatorChannel;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
@@ -17,7 +16,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,7 @@ final class AdminChannel implements OperatorChannel {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final GatewayClient gateway;
-    private volatile boolean isNewest;
+
     private volatile @Nullable ActorRef<AdminCommand> endpoint;
 
     AdminChannel(GatewayClient gateway) {
@@ -65,25 +64,25 @@ final class AdminChannel implements OperatorChannel {
         Results.await(pause);
     }
 
-    /** Whether a coordinator has the newest version in force. At least one must answer. */
-    boolean hasNewestVersion() {
-        if (!isNewest) {
-            isNewest = gateway.version().isKnownAsNewest() || askVersions().contains(ClusterVersion.NEWEST);
-        }
-        return isNewest;
+    boolean supports(ClusterFeature feature) {
+        return Results.await(gateway.version().supports(feature));
+    }
+
+    int clusterVersion() {
+        return Results.await(gateway.version().highest());
     }
 
     @Override
-    public void requireNewestVersion() {
-        if (!hasNewestVersion()) {
-            throw new ClusterVersionException(ClusterVersion.lacking("this request"));
+    public void require(ClusterFeature feature) {
+        if (!supports(feature)) {
+            throw new ClusterVersionException(feature.refusal());
         }
     }
 
     @Override
     public <R extends ClientReply> R askGraph(
             Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
-        requireNewestVersion();
+        require(ClusterFeature.OPERATOR_REQUESTS);
         ClientReply reply = Results.await(gateway.ask(graph.value(), command));
         if (reply instanceof ClientReply.Accepted accepted && accepted.status().epoch() == 0) {
             throw ResultFetcher.unknown(graph);
@@ -92,26 +91,6 @@ final class AdminChannel implements OperatorChannel {
             throw ResultFetcher.exception(reply);
         }
         return kind.cast(reply);
-    }
-
-    private List<Integer> askVersions() {
-        ClusterVersions own = ClusterVersions.get(gateway.system());
-        if (own.isCoordinator()) {
-            return List.of(own.version());
-        }
-        List<Integer> versions = new ArrayList<>();
-        for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); pause()) {
-            for (Address node : gateway.coordinators()) {
-                answer(ClusterVersions.of(gateway.system(), node)).ifPresent(versions::add);
-                if (versions.contains(ClusterVersion.NEWEST)) {
-                    break;
-                }
-            }
-            if (!versions.isEmpty()) {
-                return versions;
-            }
-        }
-        throw gateway.unavailable(PATIENCE);
     }
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {

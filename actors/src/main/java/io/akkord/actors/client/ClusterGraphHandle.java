@@ -8,6 +8,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.TaskStatus;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.ProgramCode;
@@ -189,7 +190,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     @Override
     public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
         CompletionStage<ClientReply> asked = control()
-                .hasNewestVersion()
+                .supports(ClusterFeature.EXPOSED_VALUES)
                 .thenCompose(mayHaveAny -> gateway.ask(
                         id.value(),
                         client -> mayHaveAny

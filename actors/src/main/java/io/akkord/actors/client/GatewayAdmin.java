@@ -2,7 +2,7 @@ package io.akkord.actors.client;
 
 import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminCommand;
@@ -16,11 +16,13 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
@@ -68,12 +70,16 @@ final class GatewayAdmin implements ClusterAdmin {
         // An older coordinator could not read the question.
         List<String> obstacles = gateway.coordinators().stream()
                 .filter(node -> !Results.await(
-                        ClusterVersions.isSupportedBy(gateway.system(), node).exceptionally(silent -> true)))
+                        VersionDiscovery.supportsNewest(gateway.system(), node).exceptionally(silent -> true)))
                 .map(node -> Addresses.of(node) + " runs an older release")
                 .toList();
         if (obstacles.isEmpty()) {
             obstacles = channel.ask(AdminReply.Obstacles.class, AdminCommand.RaiseVersion::new)
                     .nodes();
+        }
+        if (obstacles.isEmpty() && channel.clusterVersion() < ClusterVersion.NEWEST) {
+            // An older coordinator, which was silent at first, has raised it only to the version that it knows.
+            obstacles = List.of("no coordinator reports version " + ClusterVersion.NEWEST);
         }
         if (!obstacles.isEmpty()) {
             throw new ClusterVersionException("the cluster's version cannot be raised, because "
@@ -109,7 +115,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public GraphPage search(GraphQuery query, String cursor, int limit) {
-        Optional<GraphPage> page = channel.hasNewestVersion()
+        Optional<GraphPage> page = channel.supports(ClusterFeature.GRAPH_INDEX)
                 ? channel.ask(
                                 AdminReply.Found.class,
                                 asker -> new AdminCommand.SearchGraphs(query, cursor, limit, asker))
@@ -121,9 +127,8 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public Right identify(Pass pass) {
-        if (!channel.hasNewestVersion()) {
-            throw new ClusterVersionException(
-                    "signing in needs the newest version of the cluster; run: akkord upgrade");
+        if (!channel.supports(ClusterFeature.SIGN_IN)) {
+            throw new ClusterVersionException(ClusterFeature.SIGN_IN.refusal());
         }
         return channel.ask(
                         AdminReply.Identified.class,
@@ -139,11 +144,11 @@ final class GatewayAdmin implements ClusterAdmin {
                 .toList();
     }
 
-    /** Streams have such files only in the newest version, and an older coordinator could not read the question. */
+    /** Without the feature there are no such files, and a coordinator could not read the question. */
     @Override
     public List<String> stateFiles(String stream) {
         List<String> all = new ArrayList<>();
-        for (boolean more = channel.hasNewestVersion(); more; ) {
+        for (boolean more = channel.supports(ClusterFeature.STREAM_STATE_FILES); more; ) {
             String behind = all.isEmpty() ? "" : all.get(all.size() - 1);
             more = all.addAll(channel.ask(
                             AdminReply.StateFileNames.class,
@@ -161,7 +166,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public Optional<byte[]> codePart(String hash, long offset) {
-        return offset == 0 && !channel.hasNewestVersion()
+        return offset == 0 && !channel.supports(ClusterFeature.CODE_DOWNLOAD)
                 ? Optional.empty()
                 : channel.ask(AdminReply.StateBytes.class, asker -> new AdminCommand.ReadCode(hash, offset, asker))
                         .bytes();
@@ -249,7 +254,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public void prune(GraphId graph, boolean keepsName) {
-        if (!keepsName || !channel.hasNewestVersion()) {
+        if (!keepsName || !channel.supports(ClusterFeature.KEPT_NAMES)) {
             GraphRequests.deleteEnded(gateway, graph);
             return;
         }

@@ -54,18 +54,21 @@ final class GatewayClient implements AutoCloseable {
         ENDLESS
     }
 
+    /** Asks once, and fails with a {@link TimeoutException} if nobody answers. */
+    private interface Attempt<T> {
+        CompletionStage<T> make(Gateways gateways, int way);
+    }
+
     /** One question until its answer. */
-    private final class Question {
-        final Function<ActorRef<ClientReply>, GatewayCommand> text;
-        final Duration tryTime;
+    private final class Question<T> {
+        final Attempt<T> attempt;
         final Persistence persistence;
         final long since = AwakeClock.nanoTime();
-        final CompletableFuture<ClientReply> answer = new CompletableFuture<>();
+        final CompletableFuture<T> answer = new CompletableFuture<>();
         final AtomicInteger tries = new AtomicInteger();
 
-        Question(Function<ActorRef<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
-            this.text = text;
-            this.tryTime = tryTime;
+        Question(Attempt<T> attempt, Persistence persistence) {
+            this.attempt = attempt;
             this.persistence = persistence;
         }
 
@@ -82,7 +85,7 @@ final class GatewayClient implements AutoCloseable {
 
     private final Duration patience;
     private final Optional<Supplier<Pass>> pass;
-    private final Set<Question> pending = ConcurrentHashMap.newKeySet();
+    private final Set<Question<?>> pending = ConcurrentHashMap.newKeySet();
     private final Map<Pass, GatewayClient> delegates = new ConcurrentHashMap<>();
     private volatile Gateways gateways;
     private volatile @Nullable String ended;
@@ -215,25 +218,35 @@ final class GatewayClient implements AutoCloseable {
 
     /** As {@link #ask}, for answers that come when something has happened: waits for ever, asking again now and then. */
     CompletionStage<ClientReply> await(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
-        return start(new Question(
+        return start(toGateway(
                 client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS));
     }
 
     /** As {@link #await}, but fails if nothing has happened after one long try. */
     CompletionStage<ClientReply> awaitOnce(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
-        return start(new Question(
+        return start(toGateway(
                 client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ONCE));
     }
 
     CompletionStage<ClientReply> askGateway(
             Function<ActorRef<ClientReply>, GatewayCommand> question, Duration tryTime) {
-        return start(new Question(question, tryTime, Persistence.WITHIN_PATIENCE));
+        return start(toGateway(question, tryTime, Persistence.WITHIN_PATIENCE));
     }
 
-    private CompletionStage<ClientReply> start(Question question) {
+    /** Repeats a question that does not go through a gateway, while it fails with a {@link TimeoutException}. */
+    <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> question) {
+        return start(new Question<T>((present, way) -> question.get(), Persistence.WITHIN_PATIENCE));
+    }
+
+    private Question<ClientReply> toGateway(
+            Function<ActorRef<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
+        return new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence);
+    }
+
+    private <T> CompletionStage<T> start(Question<T> question) {
         CommitBarrier.await();
         pending.add(question);
-        CompletionStage<ClientReply> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
+        CompletionStage<T> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
         if (ended == null) {
             tryOnce(question);
         } else {
@@ -242,19 +255,18 @@ final class GatewayClient implements AutoCloseable {
         return answer;
     }
 
-    private void tryOnce(Question question) {
+    private <T> void tryOnce(Question<T> question) {
         Gateways present = gateways;
         int way = present.way();
         int number = question.tries.incrementAndGet();
         try {
-            present.ask(way, question.text.andThen(this::signed), question.tryTime)
-                    .whenComplete((reply, error) -> {
-                        if (reply != null) {
-                            question.answer.complete(reply);
-                        } else {
-                            unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
-                        }
-                    });
+            question.attempt.make(present, way).whenComplete((reply, error) -> {
+                if (reply != null) {
+                    question.answer.complete(reply);
+                } else {
+                    unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
+                }
+            });
         } catch (IllegalStateException e) {
             // The actor system has ended.
             unanswered(question, number, new TimeoutException(), () -> {});
@@ -263,7 +275,7 @@ final class GatewayClient implements AutoCloseable {
         }
     }
 
-    private void unanswered(Question question, int number, Throwable error, Runnable avoid) {
+    private void unanswered(Question<?> question, int number, Throwable error, Runnable avoid) {
         if (!(error instanceof TimeoutException)) {
             fail(question, String.valueOf(error));
         } else if (!question.hasTime()) {
@@ -278,7 +290,7 @@ final class GatewayClient implements AutoCloseable {
         }
     }
 
-    private void fail(Question question, String why) {
+    private void fail(Question<?> question, String why) {
         ClusterUnavailableException refused = refusal;
         question.answer.completeExceptionally(refused != null ? refused : new ClusterUnavailableException(why));
     }

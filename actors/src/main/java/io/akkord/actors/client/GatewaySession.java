@@ -23,6 +23,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
@@ -68,7 +69,6 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     /** Holds the locks and places of this process. */
     private final GatewayClient coordinating;
 
-    private final KnownVersion version;
     private final TransferClient transfer;
     private final ValueCodec codec;
 
@@ -78,10 +78,9 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     private final BooleanSupplier isInTask;
 
     /** The clients of a session; a node's own session shares them with those of its tasks. */
-    private record Clients(
-            GatewayClient asking, GatewayClient patient, GatewayClient coordinating, KnownVersion version) {
+    private record Clients(GatewayClient asking, GatewayClient patient, GatewayClient coordinating) {
         Clients(GatewayClient own, GatewayClient patient) {
-            this(own, patient, own, own.version());
+            this(own, patient, own);
         }
     }
 
@@ -89,7 +88,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         this.gateway = clients.asking();
         this.patient = clients.patient();
         this.coordinating = clients.coordinating();
-        this.version = clients.version();
+
         this.transfer = transfer;
         this.codec = codec;
         this.encoders = this::encoder;
@@ -146,19 +145,19 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     /** For a task of this node, in its thread: values and graphs have the classes of its own graph. Not to be closed. */
     public Session forTask(ValueCodec codec, ProgramCode program) {
         GatewaySession session =
-                new GatewaySession(new Clients(patient, patient, coordinating, version), transfer, codec, () -> false);
-        session.encoders = () -> new OperationEncoder(codec, program, version);
+                new GatewaySession(new Clients(patient, patient, coordinating), transfer, codec, () -> false);
+        session.encoders = () -> new OperationEncoder(codec, program, patient.version());
         return session;
     }
 
     @Override
     public Session withProgramOf(GraphId graph) {
-        if (!hasNewestVersion()) {
+        if (!supports(ClusterFeature.CODE_DOWNLOAD)) {
             return this;
         }
         ProgramCode program = graphs.programOf(graph.value());
         GatewaySession view =
-                new GatewaySession(new Clients(gateway, patient, coordinating, version), transfer, codec, isInTask);
+                new GatewaySession(new Clients(gateway, patient, coordinating), transfer, codec, isInTask);
         view.encoders = () -> encoder(program);
         return view;
     }
@@ -175,8 +174,8 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     /** An encoder of the formats that the cluster allows now. */
     private OperationEncoder encoder(ProgramCode program) {
-        int known = version.getAsInt();
-        return new OperationEncoder(codec.forCluster(known), program.reading(known), version);
+        int known = Results.await(gateway.version().current());
+        return new OperationEncoder(codec.forCluster(known), program.reading(known), gateway.version());
     }
 
     /** The node has another actor system, and a gateway there: everything that was begun goes on by that one. */
@@ -343,7 +342,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     }
 
     @Override
-    public boolean hasNewestVersion() {
-        return Results.await(version.confirmNewest());
+    public boolean supports(ClusterFeature feature) {
+        return Results.await(gateway.version().supports(feature));
     }
 }

@@ -2,7 +2,6 @@ package io.akkord.actors.client;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.CurrentSession;
@@ -10,7 +9,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +33,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     /** A task does not wait for the clean-up, which may need its slot. */
     CompletionStage<GraphStatus> cancel(String reason) {
         boolean waits = !CurrentSession.isBound();
-        return hasNewestVersion()
+        return supports(ClusterFeature.CLEAN_UP)
                 .thenCompose(mayCleanUp -> mayCleanUp
                         ? gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client))
                                 .thenApply(this::accepted)
@@ -43,13 +42,8 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                         now -> waits ? cleanedUp(now, AwakeClock.nanoTime()) : CompletableFuture.completedStage(now));
     }
 
-    /** If that is not known, the status is asked for first, which waits for a coordinator as long as any request does. */
-    CompletionStage<Boolean> hasNewestVersion() {
-        KnownVersion version = gateway.version();
-        return version.isKnownAsNewest()
-                        || ClusterVersions.get(gateway.system()).isCoordinator()
-                ? version.confirmNewest()
-                : gateway.ask(id.value(), GraphCommand.GetStatus::new).thenCompose(any -> version.confirmNewest());
+    CompletionStage<Boolean> supports(ClusterFeature feature) {
+        return gateway.version().supports(feature);
     }
 
     private CompletionStage<GraphStatus> cleanedUp(GraphStatus now, long since) {
@@ -65,9 +59,8 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                             ? "graph " + id + " has no journal to resume from; submit it again"
                             : "graph " + id + " is a round of a stream; start the stream again");
         }
-        return hasNewestVersion()
-                .thenCompose(
-                        mayRetry -> mayRetry ? status.get() : refused(ClusterVersion.lacking("the retry of a graph")))
+        return supports(ClusterFeature.GRAPH_RETRY)
+                .thenCompose(mayRetry -> mayRetry ? status.get() : refused(ClusterFeature.GRAPH_RETRY.refusal()))
                 .thenCompose(now -> now.state() == GraphStatus.State.FAILED
                         ? retry(by, now.epoch())
                         : refused("graph " + id + " is " + now.state()
@@ -86,9 +79,9 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                             : "this session sends no code, so it cannot replace the code of graph " + id
                                     + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
         }
-        return hasNewestVersion()
-                .thenCompose(mayReplace ->
-                        mayReplace ? status.get() : refused(ClusterVersion.lacking("the replacement of sent code")))
+        return supports(ClusterFeature.CODE_REPLACEMENT)
+                .thenCompose(
+                        mayReplace -> mayReplace ? status.get() : refused(ClusterFeature.CODE_REPLACEMENT.refusal()))
                 .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
     }
 

@@ -5,6 +5,7 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -15,6 +16,8 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
+import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
@@ -22,6 +25,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.QueryLine;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.message.DurationText;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.value.ValueCodec;
@@ -30,9 +34,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
@@ -71,6 +77,10 @@ final class GraphStarter {
 
     /** @param began when the limit began, by {@link System#nanoTime} */
     <T> T compute(Task<T> task, Duration limit, long began) {
+        if (!Results.awaitAny(List.of(gateway.version().current()), limit.minusNanos(System.nanoTime() - began))) {
+            throw new WaitTimeoutException("no coordinator answered within " + DurationText.of(limit)
+                    + ", so the tasks were not submitted; increase the timeout, or check that the cluster is up");
+        }
         return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
     }
 
@@ -100,27 +110,30 @@ final class GraphStarter {
         /** The caller waits for the result. */
         CALL,
         /** The caller waits until the journal has the graph. */
-        SUBMISSION,
-        /** A submission of the tasks that the last release built. */
-        FORMER_TASKS
+        SUBMISSION
     }
 
     /** A graph that is on its way. */
-    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, boolean hasFormerTasks) {}
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, OptionalInt formerVersion) {}
 
-    /** A name may belong to the graph that the last release built for the same program, which then continues. */
     private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        Submitted<T> submitted = start(graph, options, shape, Purpose.SUBMISSION);
+        IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
+        return acceptedInAnyVersion(submission.apply(ClusterVersion.NEWEST), submission);
+    }
+
+    /** A name may belong to the graph that an older version built for the same program, which then continues. */
+    private static <T> GraphHandle<T> acceptedInAnyVersion(
+            Submitted<T> submitted, IntFunction<Submitted<T>> submission) {
         try {
             return accepted(submitted);
         } catch (GraphRejectedException refused) {
-            if (!submitted.hasFormerTasks()) {
-                throw refused;
-            }
+            int former = submitted.formerVersion().orElseThrow(() -> refused);
             try {
                 // This fails for a free name, under which the former tasks must not start.
                 Results.await(submitted.graph().status());
-                return accepted(start(graph, options, shape, Purpose.FORMER_TASKS));
+                return acceptedInAnyVersion(submission.apply(former), submission);
+            } catch (ClusterUnavailableException unknown) {
+                throw unknown;
             } catch (AkkordException otherWork) {
                 refused.addSuppressed(otherWork);
                 throw refused;
@@ -134,7 +147,7 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL);
+        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, ClusterVersion.NEWEST);
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
@@ -143,8 +156,11 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> start(
-            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, Purpose purpose) {
-        boolean takesFormer = purpose == Purpose.FORMER_TASKS;
+            Graph graph,
+            GraphOptions options,
+            Function<Map<String, Object>, T> shape,
+            Purpose purpose,
+            int highestVersion) {
         GraphId id = asked(names.of(options, prefixOf(graph)));
         if (options.id().isPresent()) {
             wake(id);
@@ -152,14 +168,9 @@ final class GraphStarter {
             gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
         }
         ValueEncoder encoder = encoderOf(id);
-        GraphCompiler compiler = new GraphCompiler(encoder, options, takesFormer);
+        GraphCompiler compiler =
+                new GraphCompiler(encoder, options, () -> Math.min(highestVersion, encoder.graphVersion()));
         GraphSegment segment = compiler.extend(graph.outputs());
-        if (!takesFormer && compiler.hasMetSupersedingTasks() && encoder.isForLastRelease()) {
-            // The version may be a guess, and here it decides the result.
-            Results.await(gateway.version().confirmNewest());
-            segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
-        }
-
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
@@ -182,12 +193,13 @@ final class GraphStarter {
                 Optional.of(List.copyOf(graph.outputs().keySet())),
                 early,
                 this::program);
-        return new Submitted<>(handle, accepted, compiler.hasMetSupersedingTasks());
+        return new Submitted<>(handle, accepted, compiler.formerVersion());
     }
 
-    private GraphSegment labelled(GraphSegment segment) {
+    private static GraphSegment labelled(GraphSegment segment) {
         return QueryLabel.current()
-                .filter(any -> gateway.version().isKnownAsNewest())
+                .filter(any ->
+                        ClusterFeature.QUERY_LABELS.isIn(segment.program().readableVersion()))
                 .map(label -> QueryLine.add(label, segment))
                 .orElse(segment);
     }
@@ -209,9 +221,13 @@ final class GraphStarter {
     }
 
     ProgramCode programOf(String graph) {
+        return storedProgram(graph).orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
+    }
+
+    private Optional<ProgramCode> storedProgram(String graph) {
         ClientReply reply = Results.await(gateway.ask(graph, GraphCommand.GetProgram::new));
         if (reply instanceof ClientReply.Program program) {
-            return program.code().orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
+            return program.code();
         }
         throw ResultFetcher.exception(reply);
     }
@@ -248,17 +264,17 @@ final class GraphStarter {
         GraphCompiler compiler = new GraphCompiler(
                 encoder,
                 options,
-                () -> encoder.isForLastRelease() || (options.id().isPresent() && isOfLastRelease(id)));
+                () -> Math.min(
+                        encoder.graphVersion(), options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST));
         return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, names.life(id), options);
     }
 
     /** A graph that is opened again must be given the tasks that it was given before. */
-    private boolean isOfLastRelease(GraphId id) {
-        return Results.await(gateway.ask(id.value(), GraphCommand.GetProgram::new))
-                        instanceof ClientReply.Program program
-                && program.code()
-                        .filter(code -> code.readableVersion() == ClusterVersion.OLDEST)
-                        .isPresent();
+    private int storedVersion(GraphId id) {
+        if (!Results.await(gateway.version().supports(ClusterFeature.CODE_DOWNLOAD))) {
+            return ClusterVersion.OLDEST;
+        }
+        return storedProgram(id.value()).map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST);
     }
 
     private ProgramCode program() {

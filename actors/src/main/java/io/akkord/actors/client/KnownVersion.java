@@ -2,95 +2,88 @@ package io.akkord.actors.client;
 
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.api.ClusterUnavailableException;
+import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.api.Results;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 
 /**
- * The {@link ClusterVersion} whose formats a session may send. Until a coordinator has announced the newest one it is the oldest,
- * which every cluster reads. Safe for use by several threads.
+ * The highest {@link ClusterVersion} that both a session and its cluster have. It is never guessed: a question waits for a
+ * coordinator as long as any other request of the session does. Safe for use by several threads.
  */
 final class KnownVersion implements IntSupplier {
 
-    private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(10);
+    /** An answer below the newest version is used for this long, because an operator may raise the version. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
 
-    /** Longer than the timeouts of the requests, which never fire if their actor system has ended. */
-    private static final long LONGEST_WAIT_SECONDS = 60;
+    private static final int UNKNOWN = 0;
 
     private final GatewayClient gateway;
-    private volatile boolean isNewest;
-    private boolean hasAsked;
-    private long askedNanos;
+    private final AtomicInteger known = new AtomicInteger(UNKNOWN);
+    private volatile long answeredNanos;
+    private CompletableFuture<Integer> refresh = CompletableFuture.completedFuture(UNKNOWN);
 
     KnownVersion(GatewayClient gateway) {
         this.gateway = gateway;
     }
 
+    /** Returns a version that the cluster has had, and waits only if none is known yet. */
     @Override
     public int getAsInt() {
-        if (!isNewest) {
-            ask();
+        if (known() == ClusterVersion.NEWEST) {
+            return ClusterVersion.NEWEST;
         }
-        return isNewest ? ClusterVersion.NEWEST : ClusterVersion.OLDEST;
+        CompletionStage<Integer> current = current();
+        return known.get() == UNKNOWN ? Results.await(current) : known.get();
     }
 
-    boolean isKnownAsNewest() {
-        return isNewest;
-    }
-
-    /** Only the first question is waited for, so that a cluster that is away does not hold up every submission. */
-    private synchronized void ask() {
-        ClusterVersions own = ClusterVersions.get(gateway.system());
-        if (own.isCoordinator()) {
-            isNewest = own.version() == ClusterVersion.NEWEST;
-        } else if (!hasAsked || AwakeClock.isOver(ASK_AGAIN_AFTER, askedNanos)) {
-            CompletableFuture<Object> answered = askCoordinators();
-            if (!hasAsked) {
-                Results.awaitAny(List.of(answered), Duration.ofSeconds(3));
-            }
-            hasAsked = true;
-            askedNanos = AwakeClock.nanoTime();
+    /** Returns the version for a new graph, which a coordinator has reported a moment ago. */
+    synchronized CompletionStage<Integer> current() {
+        int version = known();
+        if (version == ClusterVersion.NEWEST || (version != UNKNOWN && !AwakeClock.isOver(FRESH, answeredNanos))) {
+            return CompletableFuture.completedFuture(version);
         }
-    }
-
-    /**
-     * Whether the cluster has the newest version, for requests whose meaning depends on it. It does not guess, and fails if no
-     * coordinator answers.
-     */
-    CompletionStage<Boolean> confirmNewest() {
-        ClusterVersions own = ClusterVersions.get(gateway.system());
-        if (isNewest || own.isCoordinator()) {
-            return CompletableFuture.completedStage(isNewest || own.version() == ClusterVersion.NEWEST);
+        if (refresh.isDone()) {
+            refresh = ask(ClusterVersion.OLDEST);
         }
-        return askCoordinators().handle((answer, silence) -> {
-            if (silence != null) {
-                throw new ClusterUnavailableException(
-                        "no coordinator has reported the cluster's version; try again when one is up");
-            }
-            return isNewest;
-        });
+        return refresh;
     }
 
-    /** Completes with the first answer, or fails when all have failed. */
-    private CompletableFuture<Object> askCoordinators() {
-        CompletableFuture<Object> first = new CompletableFuture<>();
-        CompletableFuture<?>[] all = gateway.coordinators().stream()
-                .map(coordinator -> ClusterVersions.of(gateway.system(), coordinator)
-                        .thenAccept(version -> {
-                            if (version == ClusterVersion.NEWEST) {
-                                isNewest = true;
-                            }
-                            first.complete(version);
-                        })
-                        .toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.anyOf(first, CompletableFuture.allOf(all))
-                .orTimeout(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
+    /** Answers no only if none of the coordinators that answer now has the feature. */
+    CompletionStage<Boolean> supports(ClusterFeature feature) {
+        return atLeast(feature.version()).thenApply(feature::isIn);
+    }
+
+    /** Returns the highest version of the coordinators, which learn of a raise at different times. */
+    CompletionStage<Integer> highest() {
+        return atLeast(ClusterVersion.NEWEST);
+    }
+
+    private CompletionStage<Integer> atLeast(int wanted) {
+        return known() >= wanted || own().isCoordinator() ? CompletableFuture.completedFuture(known()) : ask(wanted);
+    }
+
+    private int known() {
+        return known.get() < ClusterVersion.NEWEST && own().isCoordinator() ? learn(own().version()) : known.get();
+    }
+
+    private ClusterVersions own() {
+        return ClusterVersions.get(gateway.system());
+    }
+
+    private int learn(int version) {
+        answeredNanos = AwakeClock.nanoTime();
+        return known.accumulateAndGet(version, Math::max);
+    }
+
+    private CompletableFuture<Integer> ask(int wanted) {
+        return gateway.repeat(() -> VersionDiscovery.ofCluster(gateway.system(), gateway.coordinators(), wanted))
+                .thenApply(this::learn)
+                .toCompletableFuture();
     }
 }

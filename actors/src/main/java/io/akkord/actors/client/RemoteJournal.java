@@ -3,6 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
@@ -78,7 +79,7 @@ final class RemoteJournal implements JournalStore {
 
     @Override
     public void forEachName(Consumer<StoredName> consumer) {
-        List<StoredName> page = channel.hasNewestVersion() ? namesBehind("") : List.of();
+        List<StoredName> page = channel.supports(ClusterFeature.KEPT_NAMES) ? namesBehind("") : List.of();
         while (!page.isEmpty()) {
             page.forEach(consumer);
             page = namesBehind(page.get(page.size() - 1).key());
@@ -86,8 +87,8 @@ final class RemoteJournal implements JournalStore {
     }
 
     @Override
-    public boolean isOfNewestCluster() {
-        return channel.hasNewestVersion();
+    public int clusterVersion() {
+        return channel.clusterVersion();
     }
 
     private List<StoredName> namesBehind(String key) {

@@ -91,8 +91,8 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
-    public boolean isForLastRelease() {
-        return encoder.isForLastRelease();
+    public int graphVersion() {
+        return encoder.graphVersion();
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.name.UserNames;
@@ -149,7 +149,7 @@ public final class IndexEntry {
         if (outcome != null) {
             return afterPruning(outcome.join(), prune, state);
         }
-        if (!state.isEnded() || ClusterVersions.get(context.getSystem()).version() < ClusterVersion.CHECKED_REPLAY) {
+        if (!state.isEnded() || !ClusterVersions.get(context.getSystem()).supports(ClusterFeature.KEPT_NAMES)) {
             return Step.GO_ON;
         }
         if (state.eventNumber() == head.number()) {
@@ -222,7 +222,7 @@ public final class IndexEntry {
      */
     public void rest(GraphView state, long lastEvent) {
         if (state.eventNumber() == lastEvent
-                && ClusterVersions.get(context.getSystem()).version() >= ClusterVersion.CHECKED_REPLAY) {
+                && ClusterVersions.get(context.getSystem()).supports(ClusterFeature.GRAPH_INDEX)) {
             RestingGraph.of(id, state)
                     .ifPresent(graph -> logFailure(index.rest(id, lastEvent, IndexCodec.encode(graph))));
         }

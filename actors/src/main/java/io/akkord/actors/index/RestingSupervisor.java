@@ -14,9 +14,9 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.persistence.index.IndexCodec;
@@ -154,7 +154,7 @@ public final class RestingSupervisor {
     }
 
     private boolean mayWrite() {
-        return ClusterVersions.get(system).version() >= ClusterVersion.CHECKED_REPLAY
+        return ClusterVersions.get(system).supports(ClusterFeature.GRAPH_INDEX)
                 && !node.space().isAtLeast(SpaceLevel.NO_WRITES);
     }
 

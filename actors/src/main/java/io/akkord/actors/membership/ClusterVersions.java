@@ -11,7 +11,9 @@ import akka.cluster.Member;
 import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredVersion;
 import java.time.Duration;
@@ -26,16 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link ClusterVersion} as one node knows it. Coordinators read it from the journal. Every node announces which version it
- * supports, and a coordinator which one is in force, in the names of actors that do nothing else, so that any build can ask.
+ * The {@link ClusterVersion} as one node knows it. Coordinators read it from the journal. It makes the announcements
+ * that {@link VersionDiscovery} reads.
  * Safe for use by several threads.
  */
 public final class ClusterVersions implements Extension {
 
-    /** An actor of this name, or a worker with this role, belongs to a build that understands the newest version. */
-    public static final String SUPPORTS_NEWEST = "akkord-supports-" + ClusterVersion.NEWEST;
-
-    private static final String USES_NEWEST = "akkord-version-" + ClusterVersion.NEWEST;
     private static final Duration POLL = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersions.class);
 
@@ -44,6 +42,7 @@ public final class ClusterVersions implements Extension {
     private volatile int version = ClusterVersion.NEWEST;
     private volatile @Nullable StoredVersion stored;
     private boolean announces;
+    private int announced = ClusterVersion.OLDEST;
 
     private ClusterVersions(ActorSystem<?> system) {
         this.system = system;
@@ -73,23 +72,20 @@ public final class ClusterVersions implements Extension {
         if (Addresses.isAlone(system)) {
             return;
         }
-        system.systemActorOf(Behaviors.empty(), SUPPORTS_NEWEST, Props.empty());
+        VersionDiscovery.supported().forEach(this::announce);
         announces = isCoordinator();
-        if (version == ClusterVersion.NEWEST) {
-            announceNewest();
-        } else {
+        raised(version);
+        if (version < ClusterVersion.NEWEST) {
             LOG.warn(
-                    "the cluster has version {}, so replays are not checked; once all its nodes run this release, run: akkord upgrade",
-                    version);
+                    "the cluster has version {}, so the features of version {} are off; once all its nodes run this release, run: akkord upgrade",
+                    version,
+                    ClusterVersion.NEWEST);
             poll();
         }
     }
 
-    private void announceNewest() {
-        if (announces) {
-            announces = false;
-            system.systemActorOf(Behaviors.empty(), USES_NEWEST, Props.empty());
-        }
+    private void announce(String name) {
+        system.systemActorOf(Behaviors.empty(), name, Props.empty());
     }
 
     private void poll() {
@@ -103,18 +99,18 @@ public final class ClusterVersions implements Extension {
 
     private void readAgain(StoredVersion journal) {
         try {
-            if (journal.read() == ClusterVersion.NEWEST) {
-                raised();
-            }
+            raised(journal.read());
         } catch (JournalUnavailableException away) {
             LOG.debug("the cluster's version cannot be read now", away);
         }
         poll();
     }
 
-    private synchronized void raised() {
-        version = ClusterVersion.NEWEST;
-        announceNewest();
+    private synchronized void raised(int to) {
+        version = Math.max(version, to);
+        while (announces && announced < version) {
+            announce(VersionDiscovery.inForce(++announced));
+        }
     }
 
     /** Whether this node reads the version itself. */
@@ -127,17 +123,22 @@ public final class ClusterVersions implements Extension {
         return version;
     }
 
-    /** Whether workers of older builds must be kept out. */
-    public boolean refusesOlderWorkers() {
-        return stored != null && version == ClusterVersion.NEWEST;
+    /** Whether a coordinator may use a feature. */
+    public boolean supports(ClusterFeature feature) {
+        return feature.isIn(version);
+    }
+
+    /** Whether the release of a worker understands the version in force. */
+    boolean admits(WorkerInfo worker) {
+        return stored == null || VersionDiscovery.supports(worker, version);
     }
 
     /** Of a coordinator: raises the version to the newest, whatever other nodes there are. It waits for the journal. */
     public void raise() {
         StoredVersion journal = stored;
         if (journal != null && version < ClusterVersion.NEWEST) {
-            journal.raise();
-            raised();
+            journal.raise(ClusterVersion.NEWEST);
+            raised(ClusterVersion.NEWEST);
         }
     }
 
@@ -172,43 +173,11 @@ public final class ClusterVersions implements Extension {
     }
 
     private CompletionStage<Optional<String>> obstacle(Address node) {
-        return isSupportedBy(system, node)
+        return VersionDiscovery.supportsNewest(system, node)
                 .handle((supports, silent) -> silent == null && supports
                         ? Optional.empty()
                         : Optional.of(
                                 Addresses.of(node) + (silent == null ? " runs an older release" : " does not answer")));
-    }
-
-    /**
-     * The version that a coordinator of any build has in force. It fails if the node does not answer, or is starting or stopping. Such a
-     * node lacks the announcement too, so its absence only counts while the gateway is there.
-     */
-    public static CompletionStage<Integer> of(ActorSystem<?> system, Address coordinator) {
-        return announced(system, coordinator)
-                .thenCompose(first -> first == ClusterVersion.NEWEST
-                        ? CompletableFuture.completedStage(first)
-                        : announced(system, coordinator));
-    }
-
-    /** The announcement is made before the gateway starts, so a node that starts meanwhile is right the second time. */
-    private static CompletionStage<Integer> announced(ActorSystem<?> system, Address coordinator) {
-        return VersionAnnouncement.find(system, coordinator, USES_NEWEST).thenCompose(found -> {
-            if (found.isPresent()) {
-                return CompletableFuture.completedStage(ClusterVersion.NEWEST);
-            }
-            return VersionAnnouncement.find(system, coordinator, Addresses.GATEWAY)
-                    .thenApply(gateway -> {
-                        if (gateway.isEmpty()) {
-                            throw new IllegalStateException("the coordinator is starting or stopping");
-                        }
-                        return ClusterVersion.OLDEST;
-                    });
-        });
-    }
-
-    /** Whether a node of any build understands the newest version; fails if it does not answer. */
-    public static CompletionStage<Boolean> isSupportedBy(ActorSystem<?> system, Address node) {
-        return VersionAnnouncement.find(system, node, SUPPORTS_NEWEST).thenApply(Optional::isPresent);
     }
 
     private static final class Id extends ExtensionId<ClusterVersions> {
@@ -223,9 +192,9 @@ public final class ClusterVersions implements Extension {
 
     /** Why a graph cannot have this name yet: nodes of older releases know only names that are their own keys. */
     public Optional<String> refusalOf(GraphId graph) {
-        return version >= ClusterVersion.CHECKED_REPLAY || graph.key().equals(graph.value())
+        return ClusterFeature.FREE_NAMES.isIn(version) || graph.key().equals(graph.value())
                 ? Optional.empty()
-                : Optional.of("the name \"" + graph + "\" needs version " + ClusterVersion.CHECKED_REPLAY
+                : Optional.of("the name \"" + graph + "\" needs version " + ClusterFeature.FREE_NAMES.version()
                         + " of the cluster; run \"akkord upgrade\", or use at most 100 letters, digits, dots, dashes and"
                         + " underscores, with a letter or digit first");
     }

@@ -191,8 +191,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
             return this;
         }
         WorkerInfo worker = register.worker();
-        if (!worker.roles().contains(ClusterVersions.SUPPORTS_NEWEST)
-                && ClusterVersions.get(getContext().getSystem()).refusesOlderWorkers()) {
+        if (!ClusterVersions.get(getContext().getSystem()).admits(worker)) {
             if (refused.add(worker.workerId())) {
                 getContext()
                         .getLog()
@@ -203,7 +202,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
             return this;
         }
         WorkerInfo registered =
-                leases.register(worker.withoutRole(ClusterVersions.SUPPORTS_NEWEST), nanoTime.getAsLong());
+                leases.register(worker.withoutRoles(VersionDiscovery::isAnnouncement), nanoTime.getAsLong());
         deaths.seen(registered.workerId());
         timeout.heard(worker.workerId(), nanoTime.getAsLong());
         connections.keepOpen(register.replyTo(), worker.transferHost(), worker.transferPort());

@@ -9,6 +9,7 @@ import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ public final class LiveTasks {
     }
 
     private WorkerActivity ask(WorkerActivity.Query query) {
-        channel.requireNewestVersion();
+        channel.require(ClusterFeature.OPERATOR_REQUESTS);
         WorkerActivity found = channel.ask(
                         AdminReply.Activity.class, asker -> new AdminCommand.GetActivity(query, true, asker))
                 .activity();

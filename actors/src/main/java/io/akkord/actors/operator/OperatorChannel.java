@@ -6,6 +6,7 @@ import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ClusterFeature;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -14,11 +15,12 @@ public interface OperatorChannel {
     /** Asks the endpoint of a coordinator. */
     <R extends AdminReply> R ask(Class<R> kind, Function<ActorRef<AdminReply>, AdminCommand> question);
 
-    /** Sends a supervisor a command that needs the newest version. */
+    /** Sends a supervisor a command that needs {@link ClusterFeature#OPERATOR_REQUESTS}. */
     <R extends ClientReply> R askGraph(
             Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command);
 
-    void requireNewestVersion();
+    /** Throws unless the cluster has the feature. */
+    void require(ClusterFeature feature);
 
     /** The name that the session proves by a token or a certificate. */
     Optional<String> user();

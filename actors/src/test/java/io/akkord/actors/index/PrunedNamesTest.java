@@ -26,6 +26,7 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.chain.JournalRecord;
@@ -122,7 +123,7 @@ class PrunedNamesTest {
     @Test
     void aNameKeepsTheTaskThatALibraryHasSupersededSince() {
         Task<Long> former = Task.call(Ops::square, 2L);
-        Task<Long> present = Task.call(Ops::square, 3L).superseding(() -> former);
+        Task<Long> present = Task.call(Ops::square, 3L).before(ClusterFeature.REVISED_LEARNERS, () -> former);
         session().compute("begun-before", former.withKey("model"));
 
         assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);

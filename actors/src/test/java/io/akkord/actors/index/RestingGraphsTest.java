@@ -253,7 +253,7 @@ class RestingGraphsTest {
         }
 
         @Override
-        public void raise() {}
+        public void raise(int version) {}
 
         @Override
         public boolean isShared() {

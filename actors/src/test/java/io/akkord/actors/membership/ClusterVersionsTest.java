@@ -26,18 +26,18 @@ class ClusterVersionsTest {
 
     @Test
     void aCoordinatorThatIsStillStartingIsNotTakenForAnOlderOne() {
-        assertThat(ClusterVersions.of(node, node.address()))
+        assertThat(VersionDiscovery.of(node, node.address()))
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .withMessageContaining("starting");
 
         node.systemActorOf(Behaviors.empty(), Addresses.GATEWAY, Props.empty());
-        assertThat(ClusterVersions.of(node, node.address()))
+        assertThat(VersionDiscovery.of(node, node.address()))
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(ClusterVersion.OLDEST);
 
         node.systemActorOf(Behaviors.empty(), "akkord-version-" + ClusterVersion.NEWEST, Props.empty());
-        assertThat(ClusterVersions.of(node, node.address()))
+        assertThat(VersionDiscovery.of(node, node.address()))
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(ClusterVersion.NEWEST);
     }

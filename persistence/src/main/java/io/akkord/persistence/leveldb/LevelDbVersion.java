@@ -26,7 +26,7 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
             if (Files.exists(journal.resolve("CURRENT"))) {
                 return ClusterVersion.OLDEST;
             }
-            raise();
+            raise(ClusterVersion.NEWEST);
         }
         int version = stored();
         if (version > ClusterVersion.NEWEST) {
@@ -49,8 +49,8 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
     }
 
     @Override
-    public void raise() {
-        byte[] text = (ClusterVersion.NEWEST + "\n").getBytes(StandardCharsets.US_ASCII);
+    public void raise(int version) {
+        byte[] text = (version + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
             Files.createDirectories(file().getParent());
             DurableFiles.write(file(), channel -> channel.write(ByteBuffer.wrap(text)));

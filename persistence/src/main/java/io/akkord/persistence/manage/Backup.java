@@ -2,6 +2,8 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -193,9 +195,11 @@ public final class Backup {
     private static void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy)
             throws IOException {
         try (GraphJournal histories = opened) {
-            if (target.addNames(histories::forEachName) > 0 || histories.isOfNewestCluster()) {
-                // Only the newest version keeps names and rewinds streams with state files.
-                new LevelDbVersion(copy).raise();
+            boolean hasNames = target.addNames(histories::forEachName) > 0;
+            // A backup that is taken before an upgrade is finished must still open with the older release.
+            int version = Math.max(histories.clusterVersion(), hasNames ? ClusterFeature.KEPT_NAMES.version() : 0);
+            if (version > ClusterVersion.OLDEST) {
+                new LevelDbVersion(copy).raise(version);
             }
         }
     }

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.akkord.api.GraphId;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.Stragglers;
 import io.akkord.core.space.RetentionPolicy;
@@ -182,7 +182,7 @@ public final class Housekeeping {
         try (HistoryEdit edit = edits.get()) {
             GraphJournal histories = edit.histories();
             Plan plan = plan(histories, policy, nowMillis);
-            RetentionPolicy names = version.read() >= ClusterVersion.CHECKED_REPLAY ? policy : policy.withoutNames();
+            RetentionPolicy names = ClusterFeature.KEPT_NAMES.isIn(version.read()) ? policy : policy.withoutNames();
             plan.graphs()
                     .forEach(graph ->
                             edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), names, nowMillis)));

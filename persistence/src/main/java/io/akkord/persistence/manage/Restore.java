@@ -72,8 +72,9 @@ public final class Restore {
             }
             files.all().forEach(file -> file.storeIn(checkpoints));
             backup.forEachName(name -> edit.name(GraphId.ofKey(name.key()), Optional.of(name)));
-            if (new LevelDbVersion(journal).read() > version.read()) {
-                version.raise();
+            int needed = new LevelDbVersion(journal).read();
+            if (needed > version.read()) {
+                version.raise(needed);
             }
             edit.apply();
             return backup.persistenceIds().stream()

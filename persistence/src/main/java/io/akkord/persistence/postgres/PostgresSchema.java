@@ -130,12 +130,12 @@ public final class PostgresSchema implements StoredVersion {
 
     /** From then on older builds refuse to start on this journal. */
     @Override
-    public void raise() {
+    public void raise(int version) {
         try (Connection connection = access.connect("akkord upgrade");
                 Statement statement = connection.createStatement()) {
             addIndex(connection);
             statement.execute(
-                    "INSERT INTO " + table("journal_schema") + " VALUES (" + VERSION + ") ON CONFLICT DO NOTHING");
+                    "INSERT INTO " + table("journal_schema") + " VALUES (" + version + ") ON CONFLICT DO NOTHING");
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
         }

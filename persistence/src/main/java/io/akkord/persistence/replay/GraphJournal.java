@@ -217,9 +217,9 @@ public final class GraphJournal implements AutoCloseable {
         store.forEachName(consumer);
     }
 
-    /** See {@link JournalStore#isOfNewestCluster}. */
-    public boolean isOfNewestCluster() {
-        return store.isOfNewestCluster();
+    /** See {@link JournalStore#clusterVersion}. */
+    public int clusterVersion() {
+        return store.clusterVersion();
     }
 
     /** See {@link JournalStore#states}. */

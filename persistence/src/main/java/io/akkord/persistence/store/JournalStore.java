@@ -1,5 +1,6 @@
 package io.akkord.persistence.store;
 
+import io.akkord.core.graph.ClusterVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,9 +68,9 @@ public interface JournalStore extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether it belongs to a running cluster that has the newest version. */
-    default boolean isOfNewestCluster() {
-        return false;
+    /** Returns the version of the running cluster that serves this journal, or the oldest one if it is read directly. */
+    default int clusterVersion() {
+        return ClusterVersion.OLDEST;
     }
 
     @Override

@@ -11,11 +11,11 @@ public interface StoredVersion {
     int read();
 
     /**
-     * Stores {@link ClusterVersion#NEWEST} durably.
+     * Stores a higher version durably.
      *
      * @throws JournalUnavailableException if it cannot be written
      */
-    void raise();
+    void raise(int version);
 
     /** Whether another coordinator may raise it. */
     boolean isShared();

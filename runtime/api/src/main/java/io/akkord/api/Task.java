@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.Choice;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.FormerTask;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
@@ -1008,14 +1009,26 @@ public final class Task<T> {
     }
 
     /**
-     * Returns a copy that replaces the task which the previous release built for the same program. This method is
-     * intended for Akkord's own libraries.
+     * Returns a copy that replaces the task which release 0.2 built for the same program.
+     *
+     * @deprecated Only Akkord's own libraries have former tasks, and they name the feature that replaced each one.
      */
+    @Deprecated(since = "0.4")
+    @SuppressWarnings("InlineMeSuggester") // callers must not come to depend on an internal type
     public Task<T> superseding(Supplier<Task<T>> former) {
+        return before(ClusterFeature.CHECKED_REPLAY, former);
+    }
+
+    /**
+     * Returns a copy that is replaced by a former task in graphs whose cluster version lacks a feature. A task can have
+     * one such variant for each version. This method is intended for Akkord's own libraries.
+     */
+    public Task<T> before(ClusterFeature feature, Supplier<Task<T>> former) {
         if (literal.isPresent() && former().isEmpty()) {
             throw new IllegalStateException("only a call can supersede another task");
         }
-        return new Task<>(kind, operation, inputs, Optional.of(new FormerTask(former, options)), key, options);
+        return new Task<>(
+                kind, operation, inputs, Optional.of(new FormerTask(feature, former, options, former())), key, options);
     }
 
     /** Returns the task that this task supersedes, if any. This method is intended for runtime implementations. */

@@ -1,6 +1,7 @@
 package io.akkord.cluster.node;
 
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 
 /** A session that stands for another one. */
@@ -14,7 +15,7 @@ public interface ForwardingSession extends Session, RuntimeSession {
     }
 
     @Override
-    default boolean hasNewestVersion() {
-        return RuntimeSession.of(inner()).hasNewestVersion();
+    default boolean supports(ClusterFeature feature) {
+        return RuntimeSession.of(inner()).supports(feature);
     }
 }

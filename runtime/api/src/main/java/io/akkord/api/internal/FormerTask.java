@@ -2,15 +2,32 @@ package io.akkord.api.internal;
 
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The task that the last release built where a library now builds a better one. It is compiled instead in graphs that the last
- * release began, and on clusters whose version has not been raised.
+ * A task that a library built before a cluster feature gave it a better one. It is compiled instead in graphs whose version
+ * lacks the feature.
  *
  * @param options those of the newer task when the library returned it
+ * @param next another variant of the same task
  */
-public record FormerTask(Supplier<? extends Task<?>> builder, TaskOptions options) {
+public record FormerTask(
+        ClusterFeature before, Supplier<? extends Task<?>> builder, TaskOptions options, Optional<FormerTask> next) {
+
+    /** Returns all variants of the task. */
+    public Stream<FormerTask> variants() {
+        return Stream.concat(Stream.of(this), next.stream().flatMap(FormerTask::variants));
+    }
+
+    /** Returns the variant that was current in a version, or empty if that version has the newest task. */
+    public Optional<FormerTask> in(int version) {
+        return variants()
+                .filter(variant -> !variant.before.isIn(version))
+                .min(Comparator.comparingInt(variant -> variant.before.version()));
+    }
 
     /** Builds it with the key and the options that the program has since given to the newer task. */
     public Task<?> inPlaceOf(Task<?> newer) {

@@ -17,8 +17,8 @@ public interface RuntimeSession {
     /** A session whose calls are not recorded as those of a task, and which keeps the task's slot while it waits. */
     Session unrecorded();
 
-    /** Whether the cluster's version allows the formats of this release. It fails if no coordinator answers. */
-    default boolean hasNewestVersion() {
+    /** Whether the cluster's version has a feature. It fails if no coordinator answers. */
+    default boolean supports(ClusterFeature feature) {
         return true;
     }
 

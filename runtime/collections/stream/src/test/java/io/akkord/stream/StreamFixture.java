@@ -1,6 +1,7 @@
 package io.akkord.stream;
 
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
 import io.akkord.execution.inline.InlineFaults;
 import io.akkord.execution.inline.InlineSession;
@@ -80,7 +81,7 @@ public abstract class StreamFixture {
     boolean hasNewestVersion = true;
     final Session session = new InlineSession(getClass().getClassLoader(), clock, new InlineFaults()) {
         @Override
-        public boolean hasNewestVersion() {
+        public boolean supports(ClusterFeature feature) {
             return hasNewestVersion;
         }
     };

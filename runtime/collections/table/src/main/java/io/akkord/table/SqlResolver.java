@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
@@ -50,7 +51,7 @@ record SqlResolver(Runner runner) {
         if (pivot == null) {
             return query;
         }
-        requireNewestVersion("a PIVOT without a list of values");
+        requireBindings("a PIVOT without a list of values");
         Table found = new SqlResolver(runner.forStatement().telling(Notices.to(guess -> {})))
                 .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
         DynamicPivot.Values values = new DynamicPivot.Values(
@@ -89,7 +90,7 @@ record SqlResolver(Runner runner) {
     }
 
     SqlContext.Macro macro(String definition, Map<String, ? extends Table> tables) {
-        requireNewestVersion("a macro");
+        requireBindings("a macro");
         MacroText text = MacroText.parse(BoundSql.filled(definition, List.of()).sql());
         Map<String, Relation> inputs = new HashMap<>();
         tables.forEach((name, table) -> inputs.put(name, table.relation));
@@ -118,11 +119,10 @@ record SqlResolver(Runner runner) {
         return new SqlContext.Macro(text.name(), bindings, all.tables());
     }
 
-    /** Workers of the last release do not know the bindings of these features. */
-    void requireNewestVersion(String feature) {
-        if (!RuntimeSession.of(runner.session()).hasNewestVersion()) {
-            throw new TableException(feature
-                    + " needs a newer cluster version; upgrade all nodes, and then raise it with akkord upgrade");
+    /** Workers of release 0.2 do not know the bindings of these features. */
+    void requireBindings(String feature) {
+        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.SQL_BINDINGS)) {
+            throw new TableException(ClusterFeature.SQL_BINDINGS.refusal(feature));
         }
     }
 

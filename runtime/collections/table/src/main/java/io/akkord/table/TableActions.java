@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
@@ -105,9 +106,8 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails, or the cluster version has not been raised after an upgrade
      */
     public String explainAnalyze() {
-        if (!RuntimeSession.of(runner.session()).hasNewestVersion()) {
-            throw new TableException(
-                    "explain analyze needs the newest cluster version; finish the upgrade and raise the version");
+        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.ADAPTIVE_QUERIES)) {
+            throw new TableException(ClusterFeature.ADAPTIVE_QUERIES.refusal("explain analyze"));
         }
         Runner unnamed = runner.unnamed();
         Query query = unnamed.planReading(relation, true);

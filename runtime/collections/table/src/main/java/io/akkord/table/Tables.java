@@ -121,7 +121,7 @@ public final class Tables {
      */
     public Tables withTimeZone(ZoneId zone) {
         if (!TimeZoneBinding.of(zone).isEmpty()) {
-            new SqlResolver(runner).requireNewestVersion("a time zone");
+            new SqlResolver(runner).requireBindings("a time zone");
         }
         return new Tables(runner.in(new SqlContext(zone, runner.context().macros())));
     }

@@ -1,25 +1,19 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.internal.ClusterFeature;
+
 /**
  * The version of a cluster says which stored formats and messages its nodes may write. It is raised only when every node
- * understands the new ones, so that a cluster can be upgraded while it runs, and rolled back until then.
+ * understands the new ones, so that a cluster can be upgraded while it runs, and rolled back until then. Code does not
+ * compare versions, but asks whether a {@link ClusterFeature} is in one.
  */
 public final class ClusterVersion {
 
-    /** The version of a cluster that has never been raised. */
+    /** The version of release 0.2, which has none of the features. */
     public static final int OLDEST = 2;
 
-    /** Replays are checked, time limits and retries are recorded, and operations have fingerprints of their own code. */
-    public static final int CHECKED_REPLAY = 3;
-
     /** The highest version that this build understands. */
-    public static final int NEWEST = CHECKED_REPLAY;
+    public static final int NEWEST = ClusterFeature.values()[ClusterFeature.values().length - 1].version();
 
     private ClusterVersion() {}
-
-    /** The refusal of a feature that needs the newest version. */
-    public static String lacking(String feature) {
-        return "the cluster's version is too old for " + feature
-                + "; once all its nodes run this release, run: akkord upgrade";
-    }
 }

@@ -1,7 +1,9 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.internal.ClusterFeature;
+
 /**
- * The layout of an operation's fingerprint since {@link ClusterVersion#CHECKED_REPLAY}: a tag, a hash of the operation's own
+ * The layout of an operation's fingerprint since {@link ClusterFeature#CODE_FINGERPRINTS}: a tag, a hash of the operation's own
  * instructions, and a hash of all that these reach in its class. An older fingerprint is a hash of the whole class file.
  */
 public final class CodeFingerprint {

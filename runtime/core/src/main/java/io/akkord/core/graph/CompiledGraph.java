@@ -1,6 +1,7 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntMap;
 import java.util.ArrayList;
@@ -272,7 +273,9 @@ public final class CompiledGraph {
      * otherwise their replays would diverge.
      */
     public String keyInFailure(int task) {
-        return hasKey(task) || program().readableVersion() > ClusterVersion.OLDEST ? key(task) : formerKey(task);
+        return hasKey(task) || ClusterFeature.READABLE_KEYS.isIn(program().readableVersion())
+                ? key(task)
+                : formerKey(task);
     }
 
     private String formerKey(int task) {

@@ -2,6 +2,7 @@ package io.akkord.core.liveness;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -32,8 +33,8 @@ public record WorkerInfo(
         String transferHost,
         int transferPort) {
 
-    public WorkerInfo withoutRole(String role) {
-        Set<String> others = roles.stream().filter(each -> !each.equals(role)).collect(Collectors.toUnmodifiableSet());
+    public WorkerInfo withoutRoles(Predicate<String> dropped) {
+        Set<String> others = roles.stream().filter(dropped.negate()).collect(Collectors.toUnmodifiableSet());
         return new WorkerInfo(
                 workerId,
                 registration,

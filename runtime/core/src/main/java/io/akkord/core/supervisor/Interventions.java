@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -83,8 +83,8 @@ public final class Interventions {
         if (state.outcome() != GraphStatus.State.FAILED) {
             return Optional.of("the graph has not failed, so there is nothing to retry");
         }
-        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
-            return Optional.of(ClusterVersion.lacking("the retry of a graph"));
+        if (!recorder.supports(ClusterFeature.GRAPH_RETRY)) {
+            return Optional.of(ClusterFeature.GRAPH_RETRY.refusal());
         }
         return futures.retryGraph(() -> {
             epochs.begin();
@@ -135,7 +135,7 @@ public final class Interventions {
         boolean mayCleanUp = request.cleansUp()
                 && state.isSubmitted()
                 && !state.isEnded()
-                && recorder.version() >= ClusterVersion.CHECKED_REPLAY;
+                && recorder.supports(ClusterFeature.CLEAN_UP);
         if (mayCleanUp && cleanUps.cancelGraph(request.reason(), request.wallMillis(), divergences::isStopped)) {
             submission.seal(state.submission().lastExtension() + 1);
         } else {

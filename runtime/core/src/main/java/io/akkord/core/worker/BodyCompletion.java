@@ -1,7 +1,7 @@
 package io.akkord.core.worker;
 
 import io.akkord.api.RetryPolicy;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.dataflow.InputFlow;
@@ -91,7 +91,7 @@ final class BodyCompletion {
 
     /** Nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
     private static boolean mustRecordRetry(TaskRow row) {
-        return row.version >= ClusterVersion.CHECKED_REPLAY
+        return ClusterFeature.RECORDED_RETRIES.isIn(row.version)
                 && (row.isImpure()
                         || row.hasCalled
                         || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD)

@@ -3,8 +3,8 @@ package io.akkord.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.coordination.Precedence;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToWorker;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +21,7 @@ class PermitOrderTest {
     void open() {
         TaskOptions limited = TaskOptions.DEFAULT.withLimit("mail", 1);
         worker.open(TaskOptions.DEFAULT, limited, limited.withPriority(9));
-        worker.received(new ToWorker.UseVersion(ClusterVersion.CHECKED_REPLAY, SUBMITTED));
+        worker.received(new ToWorker.UseVersion(ClusterFeature.PERMIT_PRECEDENCE.version(), SUBMITTED));
     }
 
     @Test

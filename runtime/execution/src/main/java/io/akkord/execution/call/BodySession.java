@@ -18,6 +18,7 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.execution.code.GraphCode;
 import java.time.Duration;
@@ -220,8 +221,8 @@ public final class BodySession implements Session, RuntimeSession {
     }
 
     @Override
-    public boolean hasNewestVersion() {
-        return RuntimeSession.of(outer()).hasNewestVersion();
+    public boolean supports(ClusterFeature feature) {
+        return RuntimeSession.of(outer()).supports(feature);
     }
 
     /** Does nothing: the session ends with its task. */

@@ -9,6 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ClusterVersion;
@@ -114,7 +115,7 @@ final class Caller {
     void expose(String name, Object value) {
         requireRunning();
         if (replay == null) {
-            throw new GraphRejectedException(ClusterVersion.lacking("exposed values"));
+            throw new GraphRejectedException(ClusterFeature.EXPOSED_VALUES.refusal());
         }
         byte[] encoded = ExposedValues.encode(name, value, encoder());
         if (!replay.isBehind()) {
@@ -172,7 +173,7 @@ final class Caller {
     }
 
     OperationEncoder encoder() {
-        int version = replay == null ? ClusterVersion.OLDEST : ClusterVersion.CHECKED_REPLAY;
+        int version = replay == null ? ClusterVersion.OLDEST : graph.clusterVersion();
         return new OperationEncoder(code.codec(), ProgramCode.NONE, () -> version);
     }
 

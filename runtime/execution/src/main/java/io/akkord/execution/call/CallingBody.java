@@ -3,8 +3,8 @@ package io.akkord.execution.call;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -74,7 +74,12 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         this.parked = parked;
         this.worker = worker;
         this.history =
-                row.version < ClusterVersion.CHECKED_REPLAY ? Optional.empty() : Optional.of(historyOf(row, code));
+                !ClusterFeature.CHECKED_REPLAY.isIn(row.version) ? Optional.empty() : Optional.of(historyOf(row, code));
+    }
+
+    @Override
+    public int clusterVersion() {
+        return row.version;
     }
 
     private static CallHistory historyOf(TaskRow row, GraphCode code) {

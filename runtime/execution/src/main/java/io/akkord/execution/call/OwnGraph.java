@@ -1,6 +1,7 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 public interface OwnGraph {
 
     GraphId id();
+
+    /** Returns the cluster version whose formats the calls of the body may use. */
+    default int clusterVersion() {
+        return ClusterVersion.NEWEST;
+    }
 
     /** What a task's body knows of its calls; empty if the cluster's version is too old for a checked replay. */
     Optional<CallHistory> history(int task);

@@ -1,7 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.OperationRefusedException;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
@@ -35,7 +35,7 @@ final class Captured {
                 out.bytes(InstanceReferences.encode(instance));
             } else {
                 throw new OperationRefusedException(shown + " uses the bean or instance \"" + instance
-                        + "\", which needs cluster version " + ClusterVersion.CHECKED_REPLAY
+                        + "\", which needs cluster version " + ClusterFeature.INSTANCES.version()
                         + "; run \"akkord upgrade\" when all nodes run this release");
             }
         }

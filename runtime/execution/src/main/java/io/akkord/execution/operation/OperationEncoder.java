@@ -3,6 +3,7 @@ package io.akkord.execution.operation;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
@@ -78,12 +79,12 @@ public final class OperationEncoder implements ValueEncoder {
     }
 
     @Override
-    public boolean isForLastRelease() {
-        return codec.isForLastRelease();
+    public int graphVersion() {
+        return codec.graphVersion();
     }
 
     private boolean writesCodeFingerprints() {
-        return version.getAsInt() >= ClusterVersion.CHECKED_REPLAY;
+        return ClusterFeature.CODE_FINGERPRINTS.isIn(version.getAsInt());
     }
 
     @Override
@@ -142,7 +143,7 @@ public final class OperationEncoder implements ValueEncoder {
         boolean named = !Fingerprints.isLambda(method);
         String shown = "operation " + className + "." + method;
         ReceiverCheck.requireFree(lambda, codec.instances(), shown, named);
-        byte[] captured = Captured.encode(codec, lambda, shown, this::writesCodeFingerprints);
+        byte[] captured = Captured.encode(codec, lambda, shown, () -> ClusterFeature.INSTANCES.isIn(clusterVersion()));
         OperationSpec spec = new OperationSpec(
                 kind,
                 names.first(className),

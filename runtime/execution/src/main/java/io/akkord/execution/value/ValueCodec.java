@@ -2,6 +2,7 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
@@ -88,7 +89,7 @@ public final class ValueCodec {
             int version) {
         this.instances = instances;
         this.version = version;
-        this.writesLayouts = version >= ClusterVersion.CHECKED_REPLAY;
+        this.writesLayouts = ClusterFeature.VALUE_LAYOUTS.isIn(version);
         this.classes = classes;
         this.present = present;
         this.naming = naming;
@@ -109,12 +110,12 @@ public final class ValueCodec {
         return version == this.version ? this : new ValueCodec(classes, present, naming, instances, version);
     }
 
-    /** Whether it was made for a graph or a cluster that has the version of the last release. */
-    public boolean isForLastRelease() {
-        return version != 0 && !writesLayouts;
+    /** Returns the version of the graph that it was made for, or the newest one if it was made for none. */
+    public int graphVersion() {
+        return version == 0 ? ClusterVersion.NEWEST : version;
     }
 
-    /** Whether it writes the formats of {@link ClusterVersion#CHECKED_REPLAY}. */
+    /** Whether it writes the formats of {@link ClusterFeature#VALUE_LAYOUTS}. */
     public boolean writesLayouts() {
         return writesLayouts;
     }

@@ -1,6 +1,6 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
@@ -54,7 +54,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
 
     private static void limit(World world, SimWorker worker, TaskRow row, ToSupervisor.Called called) {
         long limit = world.dice().nanos(world.dice().oneOf(SimRandom.MICRO, 20 * SimRandom.MILLI, SimRandom.SECOND));
-        if (row.version < ClusterVersion.CHECKED_REPLAY) {
+        if (!ClusterFeature.CHECKED_REPLAY.isIn(row.version)) {
             worker.hostAfter(limit, () -> worker.core().tells(row, new ToSupervisor.Withdrawn(called)));
         } else if (limit < SimRandom.MILLI) {
             worker.core().tells(row, new ToSupervisor.Withdrawn(called));

@@ -1,7 +1,7 @@
 package io.akkord.simulation.workflow;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -53,7 +53,7 @@ public final class SimReplay {
      * @param position of the call in its script
      */
     public ToSupervisor call(byte[] call, int position) {
-        if (row.version < ClusterVersion.CHECKED_REPLAY) {
+        if (!ClusterFeature.CHECKED_REPLAY.isIn(row.version)) {
             return new ToSupervisor.Called(new CallId(row.task(), 0, 0, position), row.attempt(), call);
         }
         int place = placeOf(call);

@@ -1,6 +1,7 @@
 package io.akkord.learn.convert;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
 import io.akkord.table.engine.Partition;
@@ -38,7 +39,7 @@ public record LargeIntegers(Map<String, List<String>> values) {
                 .map(each -> Task.combine(LargeIntegers::read, columns, each))
                 .toList();
         return Task.combine(LargeIntegers::mark, Task.reduce(found, 8, LargeIntegers::plus), stored)
-                .superseding(() -> stored);
+                .before(ClusterFeature.REVISED_LEARNERS, () -> stored);
     }
 
     private static List<Integer> candidates(FeatureColumns features) {

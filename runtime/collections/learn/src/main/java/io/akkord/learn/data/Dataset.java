@@ -5,6 +5,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,7 +129,7 @@ public record Dataset(
                     Task<Examples> dense = transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read);
                     return sparse
                             ? Task.combine(Dataset::transformedSparsely, self, read)
-                                    .superseding(() -> dense)
+                                    .before(ClusterFeature.SPARSE_DATASETS, () -> dense)
                             : dense;
                 })
                 .toList();

@@ -1,6 +1,7 @@
 package io.akkord.learn.fitting;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.model.Model;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,12 +16,12 @@ public final class FormerLearners {
     private FormerLearners() {}
 
     /**
-     * Returns the present training, which {@linkplain Task#superseding supersedes} the former one.
+     * Returns the present training, which {@linkplain Task#before supersedes} the former one.
      *
      * @param learner its name for the log, as in "a forest"
      */
     public static Task<Model> superseded(String learner, Task<Model> present, Supplier<Task<Model>> former) {
-        return present.superseding(() -> {
+        return present.before(ClusterFeature.REVISED_LEARNERS, () -> {
             if (REPORTED.add(learner)) {
                 LOG.log(
                         System.Logger.Level.WARNING,

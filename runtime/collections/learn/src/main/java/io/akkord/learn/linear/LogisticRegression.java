@@ -1,6 +1,7 @@
 package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
@@ -111,7 +112,7 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
                 pileBytes == USUAL_PILE_BYTES ? LinearTraining.usualShardBytes(data) : pileBytes);
         return Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
                 .checkpointed()
-                .superseding(() -> formerFit(data));
+                .before(ClusterFeature.REVISED_LEARNERS, () -> formerFit(data));
     }
 
     /** Builds the model from the solver's result. This method is public only so that workers can call it. */

@@ -1,6 +1,7 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
@@ -40,7 +41,7 @@ public record Words(String column, int vocabulary) implements Preparation {
                         text,
                         Task.literal(vocabulary),
                         WordStatistics.ofAll(data, text))
-                .superseding(() -> former(data, text));
+                .before(ClusterFeature.SPARSE_DATASETS, () -> former(data, text));
     }
 
     private Task<Transform> former(Dataset data, Task<Feature> text) {

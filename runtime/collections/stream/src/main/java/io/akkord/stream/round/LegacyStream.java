@@ -6,6 +6,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.stream.batch.Incarnation;
 import io.akkord.stream.batch.Progress;
@@ -30,7 +31,7 @@ record LegacyStream(Series series, List<GraphStatus> rounds) {
     private static final Pattern PARALLELISM = Pattern.compile(" in (\\d+) lanes$");
 
     boolean mayConvert() {
-        return RuntimeSession.of(series.session()).hasNewestVersion();
+        return RuntimeSession.of(series.session()).supports(ClusterFeature.STREAM_STATE_FILES);
     }
 
     private long base() {

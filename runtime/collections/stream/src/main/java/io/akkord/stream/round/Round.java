@@ -1,6 +1,7 @@
 package io.akkord.stream.round;
 
 import io.akkord.api.Operation3;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.stream.batch.Incarnation;
 import io.akkord.stream.batch.Progress;
@@ -28,7 +29,7 @@ public record Round(String stream, Incarnation life, long number, long base, boo
         Round next = new Round(stream, life, number + 1, number, program.rules().ends() || progress.lag() > 0, program);
         return series.claim(
                 next.number,
-                RuntimeSession.of(series.session()).hasNewestVersion()
+                RuntimeSession.of(series.session()).supports(ClusterFeature.STREAM_STATE_FILES)
                         ? Conversion.graph(
                                 series,
                                 next,

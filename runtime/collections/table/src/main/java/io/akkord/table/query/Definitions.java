@@ -1,6 +1,7 @@
 package io.akkord.table.query;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.plan.Definition;
@@ -54,7 +55,7 @@ final class Definitions {
         Task<Planner.Answer> once = Task.combine(Planner::plan, request, Task.gather(listings));
         return adapts
                 ? Task.combine(Planner::planAdaptively, request, Task.gather(listings))
-                        .superseding(() -> once)
+                        .before(ClusterFeature.ADAPTIVE_QUERIES, () -> once)
                 : once;
     }
 

@@ -2,6 +2,7 @@ package io.akkord.table.query;
 
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DatabaseFile;
 import io.akkord.table.engine.Partition;
@@ -59,8 +60,8 @@ final class StageGraph {
         return settled(
                 stage,
                 lossless instanceof Lossless
-                        ? task -> newest.apply(task)
-                                .superseding(() -> calls(stage, sink).apply(task))
+                        ? task -> newest.apply(task).before(ClusterFeature.TABLE_SHUFFLE, () -> calls(stage, sink)
+                                .apply(task))
                         : newest);
     }
 
@@ -81,7 +82,8 @@ final class StageGraph {
             return tasks(stage, new Buckets(stage.buckets()));
         }
         IntFunction<Task<Parts<Partition>>> scattered = calls(stage, new Scatter(stage.buckets()));
-        return settled(stage, task -> scattered.apply(task).superseding(() -> asFiles.apply(task)));
+        return settled(
+                stage, task -> scattered.apply(task).before(ClusterFeature.TABLE_SHUFFLE, () -> asFiles.apply(task)));
     }
 
     private <R> IntFunction<Task<R>> calls(Stage stage, Sink<R> sink) {

@@ -10,7 +10,8 @@ import io.akkord.core.graph.SegmentCodec;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.OptionalInt;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,17 +40,12 @@ public final class GraphCompiler {
     private int firstOptions;
 
     public GraphCompiler(ValueEncoder encoder, GraphOptions options) {
-        this(encoder, options, encoder.isForLastRelease());
+        this(encoder, options, encoder::graphVersion);
     }
 
-    /** @param takesFormer whether a task that supersedes another is replaced by that {@linkplain Task#former() former one} */
-    public GraphCompiler(ValueEncoder encoder, GraphOptions options, boolean takesFormer) {
-        this(encoder, options, () -> takesFormer);
-    }
-
-    /** @param takesFormer is asked once, when the first task is met that the last release built differently */
-    public GraphCompiler(ValueEncoder encoder, GraphOptions options, BooleanSupplier takesFormer) {
-        this.supersessions = new Supersessions(takesFormer, encoder);
+    /** @param graphVersion is asked once, at the first task that has {@linkplain Task#former() former variants} */
+    public GraphCompiler(ValueEncoder encoder, GraphOptions options, IntSupplier graphVersion) {
+        this.supersessions = new Supersessions(graphVersion, encoder);
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
@@ -117,9 +113,9 @@ public final class GraphCompiler {
         return registry.numberOf(task);
     }
 
-    /** Whether the last release built other tasks for some of those that were compiled. */
-    public boolean hasMetSupersedingTasks() {
-        return supersessions.hadChoice();
+    /** Returns the highest older version in which the same program has other tasks, if there is one. */
+    public OptionalInt formerVersion() {
+        return supersessions.formerVersion();
     }
 
     private Drafts draft(Map<String, Task<?>> outputs) {

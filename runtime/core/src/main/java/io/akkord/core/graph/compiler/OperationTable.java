@@ -4,9 +4,9 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Choice;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -62,8 +62,8 @@ final class OperationTable {
     }
 
     private int rowOf(Task<?> task, Choice choice) {
-        if (encoder.clusterVersion() < ClusterVersion.CHECKED_REPLAY) {
-            throw new GraphRejectedException(ClusterVersion.lacking("first, within, recover or onCancel"));
+        if (!ClusterFeature.CHOICES.isIn(encoder.clusterVersion())) {
+            throw new GraphRejectedException(ClusterFeature.CHOICES.refusal());
         }
         OperationSpec.Kind kind = OperationSpec.Kind.valueOf(choice.name());
         return intern(task.operation()
@@ -72,8 +72,8 @@ final class OperationTable {
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {
-        if (encoder.clusterVersion() < ClusterVersion.CHECKED_REPLAY) {
-            throw new GraphRejectedException(ClusterVersion.lacking("Parts.flatMap"));
+        if (!ClusterFeature.GROWTH_FROM_PARTS.isIn(encoder.clusterVersion())) {
+            throw new GraphRejectedException(ClusterFeature.GROWTH_FROM_PARTS.refusal());
         }
         return intern(encoder.operation(task.operation().orElseThrow(), Task.Kind.GROW)
                 .withKind(OperationSpec.Kind.GROW_FROM_PARTS));

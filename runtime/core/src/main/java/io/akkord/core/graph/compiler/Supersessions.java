@@ -1,35 +1,43 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.ExchangeInputs;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.FormerTask;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.OptionalInt;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses between a task and the {@linkplain Task#former() former one} that it supersedes, and between an exchange and its edges. */
+/** Chooses among the {@linkplain Task#former() variants} of a task, and between an exchange and its edges, by the graph's version. */
 final class Supersessions {
-
-    private final BooleanSupplier decision;
+    private final IntSupplier graphVersion;
     private final ValueEncoder encoder;
-    private @Nullable Boolean takesFormer;
+    private int version;
+    private int newestChoice;
     private @Nullable Boolean keepsExchanges;
     private @Nullable IdentityHashMap<Task<?>, Task<?>> chosen;
 
-    Supersessions(BooleanSupplier decision, ValueEncoder encoder) {
-        this.decision = decision;
+    Supersessions(IntSupplier graphVersion, ValueEncoder encoder) {
+        this.graphVersion = graphVersion;
         this.encoder = encoder;
     }
 
-    private boolean takesFormer() {
-        if (takesFormer == null) {
-            takesFormer = decision.getAsBoolean();
+    private int version() {
+        if (version == 0) {
+            version = graphVersion.getAsInt();
         }
-        return takesFormer;
+        return version;
     }
 
-    /** The inputs to compile. The last release has an edge for each pair of an exchange. */
+    private void dependsOn(ClusterFeature feature) {
+        if (feature.isIn(version())) {
+            newestChoice = Math.max(newestChoice, feature.version());
+        }
+    }
+
+    /** Returns the inputs to compile. Without {@link ClusterFeature#EXCHANGES}, an exchange has an edge for each pair. */
     List<Task<?>> inputsOf(Task<?> task) {
         return readsExchange(task) ? ((ExchangeInputs) task.inputs()).compact() : task.inputs();
     }
@@ -40,7 +48,8 @@ final class Supersessions {
             return false;
         }
         if (keepsExchanges == null) {
-            keepsExchanges = !takesFormer() && encoder.clusterVersion() >= ClusterVersion.CHECKED_REPLAY;
+            dependsOn(ClusterFeature.EXCHANGES);
+            keepsExchanges = ClusterFeature.EXCHANGES.isIn(Math.min(version(), encoder.clusterVersion()));
         }
         return keepsExchanges;
     }
@@ -52,13 +61,18 @@ final class Supersessions {
         if (chosen == null) {
             chosen = new IdentityHashMap<>();
         }
-        if (!chosen.containsKey(task)) {
-            chosen.put(task, takesFormer() ? task.former().get().inPlaceOf(task) : task);
-        }
-        return chosen.get(task);
+        return chosen.computeIfAbsent(task, this::variantOf);
     }
 
-    boolean hadChoice() {
-        return takesFormer != null;
+    private Task<?> variantOf(Task<?> task) {
+        FormerTask former = task.former().orElseThrow();
+        former.variants().forEach(variant -> dependsOn(variant.before()));
+        return former.in(version())
+                .<Task<?>>map(variant -> variant.inPlaceOf(task))
+                .orElse(task);
+    }
+
+    OptionalInt formerVersion() {
+        return newestChoice == 0 ? OptionalInt.empty() : OptionalInt.of(newestChoice - 1);
     }
 }

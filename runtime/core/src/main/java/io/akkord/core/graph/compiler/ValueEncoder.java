@@ -37,9 +37,9 @@ public interface ValueEncoder {
         return ClusterVersion.NEWEST;
     }
 
-    /** Whether the graph was begun by the last release, or on a cluster that may still have nodes of it. */
-    default boolean isForLastRelease() {
-        return false;
+    /** Returns the version that the client and the cluster agreed on when the graph began. It selects the variants of tasks. */
+    default int graphVersion() {
+        return ClusterVersion.NEWEST;
     }
 
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.decision;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
@@ -48,6 +49,10 @@ public final class Recorder {
     /** The {@link ClusterVersion} whose facts and messages may be used. The graph may know of a raise before this node does. */
     public int version() {
         return Math.max(clusterVersion, state.version());
+    }
+
+    public boolean supports(ClusterFeature feature) {
+        return feature.isIn(version());
     }
 
     /** Begins a fact whose rows are applied one by one while they are decided. */

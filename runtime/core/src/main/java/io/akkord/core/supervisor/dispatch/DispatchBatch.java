@@ -2,9 +2,9 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.Durability;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.placement.Placement;
@@ -102,7 +102,7 @@ final class DispatchBatch {
         columns.runnersUp.add(clamped(choice.runnerUp));
         DispatchColumns message = columns.message(worker);
         message.add(state, task, rank, flags(task));
-        if (attempt > 1 && recorder.version() >= ClusterVersion.CHECKED_REPLAY) {
+        if (attempt > 1 && recorder.supports(ClusterFeature.CHECKED_REPLAY)) {
             TaskHistory.of(state, task).ifPresent(message.earlierTries::add);
         }
         if (reason != GraphEvent.TasksDispatched.REASON_FIRST) {

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.futures;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.Decided;
@@ -126,7 +126,7 @@ public final class CleanUps {
 
     /** Whether a task is a body that has had effects, so that it is told of its cancellation and not just stopped. */
     boolean mayCleanUp(int task) {
-        return recorder.version() >= ClusterVersion.CHECKED_REPLAY
+        return recorder.supports(ClusterFeature.CLEAN_UP)
                 && !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
                 && state.calls().by(task).anyMatch(effects::isBinding);
@@ -155,7 +155,7 @@ public final class CleanUps {
 
     /** Makes the present try the last one, for those of these tasks that are effects with tries to spare. */
     void endRetries(int... tasks) {
-        if (recorder.version() >= ClusterVersion.CHECKED_REPLAY) {
+        if (recorder.supports(ClusterFeature.CLEAN_UP)) {
             request(Arrays.stream(tasks)
                     .filter(task -> task >= 0
                             && isUnderWay(task)

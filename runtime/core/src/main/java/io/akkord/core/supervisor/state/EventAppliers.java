@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -70,31 +70,56 @@ final class EventAppliers {
 
         on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
         on(GraphEvent.SignalReceived.class, signal -> receive(signal, List.of()));
-        onChecked(GraphEvent.TypedSignalReceived.class, typed -> receive(typed.signal(), typed.types()));
-        onChecked(GraphEvent.SignalReturned.class, returned -> truth.waits.returnSignal(returned.task()));
-        onChecked(GraphEvent.RetryScheduled.class, losses::retry);
-        onChecked(GraphEvent.CallLimited.class, limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
-        onChecked(GraphEvent.CallSuspended.class, mark -> truth.marks.suspend(mark.call(), mark.suspended()));
-        onChecked(GraphEvent.CallAbandoned.class, abandoned -> truth.marks.abandon(abandoned.call()));
-        onChecked(GraphEvent.CallEquated.class, equated -> truth.marks.equate(equated.call(), equated.shape()));
-        onChecked(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
-        onChecked(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
-        onChecked(GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())
+        on(
+                ClusterFeature.TYPED_SIGNALS,
+                GraphEvent.TypedSignalReceived.class,
+                typed -> receive(typed.signal(), typed.types()));
+        on(
+                ClusterFeature.TYPED_SIGNALS,
+                GraphEvent.SignalReturned.class,
+                returned -> truth.waits.returnSignal(returned.task()));
+        on(ClusterFeature.RECORDED_RETRIES, GraphEvent.RetryScheduled.class, losses::retry);
+        on(
+                ClusterFeature.CHECKED_REPLAY,
+                GraphEvent.CallLimited.class,
+                limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
+        on(
+                ClusterFeature.CHECKED_REPLAY,
+                GraphEvent.CallSuspended.class,
+                mark -> truth.marks.suspend(mark.call(), mark.suspended()));
+        on(
+                ClusterFeature.CHECKED_REPLAY,
+                GraphEvent.CallAbandoned.class,
+                abandoned -> truth.marks.abandon(abandoned.call()));
+        on(
+                ClusterFeature.CHECKED_REPLAY,
+                GraphEvent.CallEquated.class,
+                equated -> truth.marks.equate(equated.call(), equated.shape()));
+        on(ClusterFeature.CHOICES, GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
+        on(ClusterFeature.CHOICES, GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
+        on(ClusterFeature.CLEAN_UP, GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())
                 .forEach(this::requestCleanUp));
-        onChecked(
+        on(
+                ClusterFeature.CHECKED_REPLAY,
                 GraphEvent.CallInterrupted.class,
                 told -> truth.cleanUps.interrupt(
                         told.call(), truth.calls().id(told.call()).task()));
-        onChecked(GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
-        onChecked(GraphEvent.GraphPaused.class, lifecycle::paused);
-        onChecked(GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
-        onChecked(GraphEvent.RetriesExpedited.class, expedited -> truth.retries.expedite(expedited.wallMillis()));
-        onChecked(GraphEvent.CodeReplaced.class, replaced -> {
+        on(ClusterFeature.CLEAN_UP, GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
+        on(ClusterFeature.PAUSE, GraphEvent.GraphPaused.class, lifecycle::paused);
+        on(ClusterFeature.PAUSE, GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
+        on(
+                ClusterFeature.PAUSE,
+                GraphEvent.RetriesExpedited.class,
+                expedited -> truth.retries.expedite(expedited.wallMillis()));
+        on(ClusterFeature.CODE_REPLACEMENT, GraphEvent.CodeReplaced.class, replaced -> {
             truth.code.replace(truth.graph, replaced.hash());
             truth.workers.forgetBefore(truth.workers.count());
         });
-        onChecked(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
-        onChecked(GraphEvent.ValueExposed.class, exposed -> truth.exposed.put(exposed.name(), exposed.value()));
+        on(ClusterFeature.GRAPH_RETRY, GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
+        on(
+                ClusterFeature.EXPOSED_VALUES,
+                GraphEvent.ValueExposed.class,
+                exposed -> truth.exposed.put(exposed.name(), exposed.value()));
         on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         on(GraphEvent.ScheduleSet.class, set -> truth.schedule.set(set.times(), set.run(), set.wallMillis()));
@@ -112,9 +137,9 @@ final class EventAppliers {
         appliers.put(kind, event -> applier.accept(kind.cast(event)));
     }
 
-    /** As {@link #on}, for an event of {@link ClusterVersion#CHECKED_REPLAY}. */
-    private <E extends GraphEvent> void onChecked(Class<E> kind, Consumer<E> applier) {
-        on(kind, applier.andThen(applied -> truth.version = ClusterVersion.CHECKED_REPLAY));
+    /** Registers an event that only clusters with this feature record. */
+    private <E extends GraphEvent> void on(ClusterFeature feature, Class<E> kind, Consumer<E> applier) {
+        on(kind, applier.andThen(applied -> truth.uses(feature)));
     }
 
     private void requestCleanUp(int vertex) {

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
@@ -342,5 +343,10 @@ final class GraphTruth implements GraphView {
     @Override
     public boolean hasReplacedCode() {
         return !code.replacement().isEmpty();
+    }
+
+    /** Notes that the graph holds something that only clusters with this feature understand. */
+    void uses(ClusterFeature feature) {
+        version = Math.max(version, feature.version());
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
@@ -67,7 +67,7 @@ final class SegmentApplier {
     void call(CallId id, byte[] tasks) {
         add(truth.growth.called(id, tasks));
         if (id.hasNumber()) {
-            truth.version = ClusterVersion.CHECKED_REPLAY;
+            truth.uses(ClusterFeature.CHECKED_REPLAY);
         }
         truth.submission.growths.add(
                 new SubmittedParts.Grown(id.task(), id, null, tasks, truth.submission.segments.size()));
@@ -84,8 +84,11 @@ final class SegmentApplier {
     private void add(NextSegment next) {
         GraphSegment segment = next.segment();
         truth.graph.append(segment);
-        if (truth.hasChoices() || !truth.graph.exchanges().isEmpty()) {
-            truth.version = ClusterVersion.CHECKED_REPLAY;
+        if (truth.hasChoices()) {
+            truth.uses(ClusterFeature.CHOICES);
+        }
+        if (!truth.graph.exchanges().isEmpty()) {
+            truth.uses(ClusterFeature.EXCHANGES);
         }
         truth.tasks.grow(truth.graph);
         for (int input : segment.inputs()) {

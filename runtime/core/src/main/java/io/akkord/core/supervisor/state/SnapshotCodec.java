@@ -5,7 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
@@ -64,7 +64,7 @@ final class SnapshotCodec {
 
     /** The oldest version that can hold the state. */
     private static int versionOf(GraphTruth truth) {
-        if (truth.version >= ClusterVersion.CHECKED_REPLAY) {
+        if (ClusterFeature.CHECKED_REPLAY.isIn(truth.version)) {
             return WITH_REPLAY;
         }
         if (!truth.waits.isEmpty() || truth.schedule.isSet() || truth.passivation.isPresent()) {

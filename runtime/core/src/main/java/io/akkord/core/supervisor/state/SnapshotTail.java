@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
@@ -100,7 +100,7 @@ final class SnapshotTail {
             }
         }
         if (version >= SnapshotCodec.WITH_REPLAY) {
-            truth.version = ClusterVersion.CHECKED_REPLAY;
+            truth.uses(ClusterFeature.CHECKED_REPLAY);
             truth.marks.readFrom(in);
             truth.retries.readFrom(in);
             truth.cleanUps.readFrom(in);

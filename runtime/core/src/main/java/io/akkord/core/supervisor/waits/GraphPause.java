@@ -1,8 +1,8 @@
 package io.akkord.core.supervisor.waits;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.WorkerSession;
@@ -57,8 +57,8 @@ public final class GraphPause {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the graph is not running");
         }
-        return recorder.version() < ClusterVersion.CHECKED_REPLAY
-                ? Optional.of(ClusterVersion.lacking("this action"))
+        return !recorder.supports(ClusterFeature.PAUSE)
+                ? Optional.of(ClusterFeature.PAUSE.refusal())
                 : Optional.empty();
     }
 

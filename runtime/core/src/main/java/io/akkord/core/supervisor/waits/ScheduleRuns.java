@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.waits;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ScheduleState;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -29,10 +29,10 @@ public final class ScheduleRuns {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the schedule was cancelled or deleted meanwhile; schedule it again");
         }
-        if (recorder.version() < ClusterVersion.CHECKED_REPLAY
+        if (!recorder.supports(ClusterFeature.EXTENDED_CRON)
                 && !isOfFirstSyntax(set.times().cron())) {
-            return Optional.of("the schedule \"" + set.times().cron() + "\" needs cluster version "
-                    + ClusterVersion.CHECKED_REPLAY + "; run \"akkord upgrade\" when all nodes run this release");
+            return Optional.of(ClusterFeature.EXTENDED_CRON.refusal(
+                    "the schedule \"" + set.times().cron() + "\""));
         }
         if (!state.schedule().has(set.times(), set.run())) {
             recorder.record(set);

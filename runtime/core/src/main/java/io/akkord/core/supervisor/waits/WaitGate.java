@@ -1,10 +1,10 @@
 package io.akkord.core.supervisor.waits;
 
 import io.akkord.api.Awaited;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.Waiters;
 import io.akkord.core.collection.IntList;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.decision.Instruction;
@@ -159,7 +159,7 @@ public final class WaitGate implements Gate {
         Optional<String> refusal = waiters.refusal(state.isEnded(), signal.name(), types);
         if (refusal.isEmpty()) {
             recorder.record(
-                    recorder.version() >= ClusterVersion.CHECKED_REPLAY
+                    recorder.supports(ClusterFeature.TYPED_SIGNALS)
                             ? new GraphEvent.TypedSignalReceived(signal, types)
                             : signal);
             waiters.deliver(signal.name());
@@ -169,7 +169,7 @@ public final class WaitGate implements Gate {
 
     /** Takes their signals back from waits that will not deliver them, the latest first, and offers them to the other waits. */
     public void returnSignals(int[] tasks) {
-        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
+        if (!recorder.supports(ClusterFeature.TYPED_SIGNALS)) {
             return;
         }
         for (int task : tasks) {

@@ -2,6 +2,7 @@ package io.akkord.core.worker.state;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.ClusterVersion;
@@ -176,9 +177,9 @@ public final class TaskRow {
         return !options.limits().isEmpty();
     }
 
-    /** Its position in the line of a limit. Before {@link ClusterVersion#CHECKED_REPLAY} all tasks are equal. */
+    /** Its position in the line of a limit. Before {@link ClusterFeature#PERMIT_PRECEDENCE} all tasks are equal. */
     public Precedence precedence() {
-        return version < ClusterVersion.CHECKED_REPLAY
+        return !ClusterFeature.PERMIT_PRECEDENCE.isIn(version)
                 ? Precedence.NONE
                 : new Precedence(options.priority(), graph.submittedMillis);
     }

@@ -11,7 +11,7 @@ import io.akkord.actors.link.LinkEnd;
 import io.akkord.actors.link.MessageCodec;
 import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GraphCommand;
@@ -22,8 +22,9 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +76,8 @@ final class StandIn {
                 0,
                 1,
                 Addresses.of(host.system()),
-                Set.of(NodeSettings.WORKER, ClusterVersions.SUPPORTS_NEWEST),
+                Stream.concat(Stream.of(NodeSettings.WORKER), VersionDiscovery.supported())
+                        .collect(Collectors.toSet()),
                 slotCount,
                 Map.of(),
                 0,

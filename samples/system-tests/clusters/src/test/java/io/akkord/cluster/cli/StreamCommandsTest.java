@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.Connector;
@@ -385,7 +386,8 @@ public class StreamCommandsTest {
         Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
         assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
         awaitSum("saved", 435);
-        assertThat(RuntimeSession.of(node.akkord()).hasNewestVersion()).isTrue();
+        assertThat(RuntimeSession.of(node.akkord()).supports(ClusterFeature.ATTRIBUTES))
+                .isTrue();
         assertThat(journal(ExitCode.DAMAGED, restore + "-again")).contains("nothing was restored");
 
         done("ada", "pause", "saved");

@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -67,7 +68,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                 context.terminal().data(json(report));
             }
             say(report, context.terminal());
-            boolean servesCode = RuntimeSession.of(access.session()).hasNewestVersion();
+            boolean servesCode = RuntimeSession.of(access.session()).supports(ClusterFeature.CODE_DOWNLOAD);
             sayMissingCode(report.missingCode(), servesCode);
             return report.missing().isEmpty()
                             && (report.missingCode().isEmpty() || !servesCode)
