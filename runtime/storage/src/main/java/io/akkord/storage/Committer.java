@@ -5,6 +5,7 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 
@@ -12,6 +13,11 @@ import java.util.List;
 interface Committer {
     /** The file that says that a folder is complete. */
     String MARKER = "_SUCCESS";
+
+    /** How many replaced commits a directory remembers, so that repeating one of them is not taken for a conflict. */
+    int REMEMBERED_COMMITS = 8;
+
+    FolderVersion version() throws IOException;
 
     /** Fails if there is content that must not be overwritten. */
     void requireFree() throws IOException;
@@ -28,11 +34,18 @@ interface Committer {
                 "exists already; write to another directory, or enable overwriting, as with overwrite()");
     }
 
+    static IOException conflict(Location target) {
+        return new FileSystemException(
+                target.toString(),
+                null,
+                "was changed by another writer after this write began, and keeps that writer's data; run the job"
+                        + " again, under a new name if it has one");
+    }
+
     static IOException lost(Location target, Part part) {
         return new NoSuchFileException(
                 target.toString(),
                 null,
-                "the part " + part.name() + " disappeared before its commit; all workers must see the same directory,"
-                        + " and only one graph may write it at a time");
+                "the part " + part.name() + " disappeared before its commit; all workers must see the same directory");
     }
 }

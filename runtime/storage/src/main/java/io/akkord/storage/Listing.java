@@ -32,10 +32,19 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
 
     /** As {@link Storage#list}, but leaves it to the caller to report the warnings. */
     public static Listing of(Storage storage, String pattern) throws IOException {
+        return of(storage, pattern, true);
+    }
+
+    /** Lists the committed files that still exist, for a reader that deletes files or detects missing ones itself. */
+    public static Listing ofRemaining(Storage storage, String pattern) throws IOException {
+        return of(storage, pattern, false);
+    }
+
+    private static Listing of(Storage storage, String pattern, boolean needsAllParts) throws IOException {
         Location location = Location.of(pattern);
         return location.isWeb()
                 ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of())
-                : of(storage.store(location), storage.guard(), location);
+                : of(storage.store(location), storage.guard(), location, needsAllParts);
     }
 
     /** Lists files in order to detect their format. The listing that follows at once does not download a web file again. */
@@ -46,13 +55,16 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
     }
 
     /** A commit may come during a walk, so a walk counts only if it agrees with the manifests, or if these have not changed. */
-    static Listing of(Store store, Guard guard, Location pattern) throws IOException {
+    private static Listing of(Store store, Guard guard, Location pattern, boolean needsAllParts) throws IOException {
         Manifests before = Manifests.NONE;
         for (int walks = 0; walks < MOST_WALKS; walks++) {
             Walk walk = new Walk(store, guard);
             List<String> warnings = addAlternatives(walk, guard, pattern);
             Manifests after = Manifests.after(walk, store);
             if (after.equals(before) || after.agreeWith(walk)) {
+                if (needsAllParts) {
+                    after.requireComplete(walk);
+                }
                 hiddenData(walk).ifPresent(warnings::add);
                 List<Entry> committed =
                         store instanceof FlatStore ? after.committed(walk.files()) : List.copyOf(walk.files());

@@ -8,17 +8,20 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a commit in a bucket has made of a folder. Parts lie under their last names from the start, with a tag of the
@@ -27,11 +30,13 @@ import java.util.stream.Collectors;
  * @param id of the writing
  * @param parts paths within the folder
  * @param doomed those of the files that the commit has replaced, as long as they may not all be deleted
+ * @param earlier the IDs of the preceding commits, newest first
  */
-record Manifest(String id, Set<String> parts, Set<String> doomed) {
+record Manifest(String id, Set<String> parts, Set<String> doomed, List<String> earlier) {
     private static final String HEAD = "akkord-output-1 ";
     private static final String PART = "+ ";
     private static final String DOOMED = "- ";
+    private static final String EARLIER = "< ";
     private static final Pattern TAGGED = Pattern.compile("(?s)[^.]*-(\\p{XDigit}{8})\\p{XDigit}{16}(\\..*)?");
 
     /** The path of a part within its folder. */
@@ -83,26 +88,36 @@ record Manifest(String id, Set<String> parts, Set<String> doomed) {
         }
     }
 
-    void writeTo(OutputStream out) throws IOException {
-        out.write((HEAD + id + "\n" + lines(PART, parts) + lines(DOOMED, doomed)).getBytes(UTF_8));
+    /** Returns the IDs of this commit and the preceding ones, newest first. */
+    Stream<String> commits() {
+        return Stream.concat(Stream.of(id), earlier.stream());
+    }
+
+    byte[] bytes() {
+        return (HEAD + id + "\n" + lines(PART, new TreeSet<>(parts)) + lines(DOOMED, new TreeSet<>(doomed))
+                        + lines(EARLIER, earlier))
+                .getBytes(UTF_8);
     }
 
     private static Manifest parse(List<String> lines) {
-        return new Manifest(lines.isEmpty() ? "" : lines.get(0), paths(PART, lines), paths(DOOMED, lines));
+        return new Manifest(
+                lines.isEmpty() ? "" : lines.get(0),
+                new HashSet<>(values(PART, lines)),
+                new HashSet<>(values(DOOMED, lines)),
+                values(EARLIER, lines));
     }
 
-    private static String lines(String sign, Set<String> paths) {
-        return paths.stream()
-                .sorted()
-                .map(path -> sign + URLEncoder.encode(path, UTF_8) + "\n")
+    private static String lines(String sign, Collection<String> values) {
+        return values.stream()
+                .map(value -> sign + URLEncoder.encode(value, UTF_8) + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static Set<String> paths(String sign, List<String> lines) {
+    private static List<String> values(String sign, List<String> lines) {
         return lines.stream()
                 .filter(line -> line.startsWith(sign))
                 .map(line -> URLDecoder.decode(line.substring(sign.length()), UTF_8))
-                .collect(Collectors.toSet());
+                .toList();
     }
 
     private static String tag(Location folder) {

@@ -8,21 +8,42 @@ import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Commits by writing one object, the {@link Manifest}; then deletes what that has replaced. */
+/**
+ * Commits by replacing one object, the {@link Manifest}, on the condition that nobody else has replaced it. It then
+ * deletes the other files that it listed before. Uncommitted parts among these belong to writes that began before this
+ * commit, and that therefore can no longer succeed.
+ */
 record ManifestCommitter(FlatStore store, Location target, OutputFolder output) implements Committer {
+    @Override
+    public FolderVersion version() throws IOException {
+        return version(Manifest.read(store, target), files());
+    }
+
+    /** Parts are represented by their manifests, because uncommitted ones must not change the version. */
+    private FolderVersion version(Optional<Manifest> manifest, Map<String, Entry> files) {
+        Set<String> doomed = manifest.map(Manifest::doomed).orElse(Set.of());
+        Stream<String> others = files.entrySet().stream()
+                .filter(file -> !doomed.contains(file.getKey()))
+                .filter(file -> isNestedMarker(file.getKey()) || isForeignData(file.getKey()))
+                .map(file -> FolderVersion.describe(file.getKey(), file.getValue()));
+        return FolderVersion.of(Stream.concat(manifest.map(Manifest::id).stream(), others));
+    }
+
     @Override
     public void requireFree() throws IOException {
         if (store.stat(target).filter(found -> !found.isFolder()).isPresent()) {
             throw new FileAlreadyExistsException(
                     target.toString(), null, "is a file; delete it, or write to another directory");
         }
-        if (!output.overwrite() && !files().stream().allMatch(this::isTry)) {
+        if (!output.overwrite() && !files().keySet().stream().allMatch(this::isTry)) {
             throw Committer.taken(target);
         }
     }
@@ -35,69 +56,133 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
     @Override
     public void commit(List<Part> parts) throws IOException {
         try {
-            if (ours().isEmpty()) {
-                publish(parts);
-            }
-        } catch (FileAlreadyExistsException e) {
-            // Another try of this commit may have overtaken.
-            if (ours().isEmpty()) {
+            publish(parts);
+        } catch (FileSystemException e) {
+            // Another attempt of this commit may have overtaken this one.
+            if (!isCommitted(Manifest.read(store, target))) {
                 throw e;
             }
         }
-        cleanUp(ours().orElseThrow(() -> Committer.taken(target)));
-        // A second writer, which there should not be, may have deleted some meanwhile.
-        requireAll(parts, files());
+        cleanUp();
     }
 
     private void publish(List<Part> parts) throws IOException {
-        requireFree();
-        Set<String> condemned =
-                Manifest.read(store, target).map(Manifest::doomed).orElse(Set.of());
-        Set<String> files = files();
-        requireAll(parts, without(files, condemned));
-        Set<String> names =
-                parts.stream().map(part -> Manifest.tagged(target, part)).collect(Collectors.toSet());
-        Manifest manifest = new Manifest(output.id(), names, without(without(files, names), Set.of(MARKER)));
-        if (!store.write(target.resolve(MARKER), manifest::writeTo, output.overwrite())) {
-            throw Committer.taken(target);
+        Optional<Entry> marker = store.stat(marker());
+        Optional<Manifest> current = read(marker);
+        if (isCommitted(current)) {
+            return;
         }
+        byte[] next = successor(current, parts).bytes();
+        boolean written = marker.isPresent()
+                ? store.replace(marker.get(), next)
+                : store.write(marker(), out -> out.write(next), false);
+        if (written) {
+            return;
+        }
+        if (store.stat(marker()).equals(marker)) {
+            throw new FileSystemException(
+                    marker().toString(),
+                    null,
+                    "has not changed, but the server refused to write it on that condition; check that the server"
+                            + " supports conditional writes");
+        }
+        // This is not yet a conflict, because the preceding commit rewrites its manifest after cleaning up.
+        publish(parts);
     }
 
-    private void cleanUp(Manifest manifest) throws IOException {
+    private Manifest successor(Optional<Manifest> current, List<Part> parts) throws IOException {
+        requireFree();
+        Map<String, Entry> files = files();
+        if (version(current, files).conflictsWith(output.id())) {
+            throw Committer.conflict(target);
+        }
+        requireAll(parts, without(files.keySet(), current.map(Manifest::doomed).orElse(Set.of())));
+        Set<String> names =
+                parts.stream().map(part -> Manifest.tagged(target, part)).collect(Collectors.toSet());
+        List<String> earlier = current.stream()
+                .flatMap(Manifest::commits)
+                .limit(REMEMBERED_COMMITS)
+                .toList();
+        return new Manifest(output.id(), names, without(without(files.keySet(), names), Set.of(MARKER)), earlier);
+    }
+
+    /** Does nothing after a later commit, which has taken over the remaining files. */
+    private void cleanUp() throws IOException {
+        Optional<Entry> marker = store.stat(marker());
+        Manifest manifest = read(marker).orElse(null);
+        if (manifest == null
+                || !manifest.id().equals(output.id())
+                || manifest.doomed().isEmpty()) {
+            return;
+        }
         for (String path : manifest.doomed()) {
-            store.deleteFile(target.resolve(path));
+            if (!isLaterManifest(path, manifest.doomed())) {
+                store.deleteFile(target.resolve(path));
+            }
         }
         // The names are free again for whoever adds a file.
-        if (!manifest.doomed().isEmpty() && ours().isPresent()) {
-            store.write(target.resolve(MARKER), new Manifest(manifest.id(), manifest.parts(), Set.of())::writeTo, true);
+        store.replace(
+                marker.orElseThrow(),
+                new Manifest(manifest.id(), manifest.parts(), Set.of(), manifest.earlier()).bytes());
+    }
+
+    /** Whether this is the manifest of a subdirectory that was written again while the clean-up was interrupted. */
+    private boolean isLaterManifest(String path, Set<String> doomed) throws IOException {
+        if (!isNestedMarker(path)) {
+            return false;
         }
+        Location folder = target.resolve(path).parent();
+        for (String part : Manifest.read(store, folder).map(Manifest::parts).orElse(Set.of())) {
+            Location file = folder.resolve(part);
+            if (!doomed.contains(target.relative(file)) && store.file(file).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void requireAll(List<Part> parts, Set<String> files) throws IOException {
         for (Part part : parts) {
             if (!files.contains(Manifest.tagged(target, part))) {
-                throw Committer.lost(target, part);
+                throw version().conflictsWith(output.id()) ? Committer.conflict(target) : Committer.lost(target, part);
             }
         }
     }
 
-    private Optional<Manifest> ours() throws IOException {
-        return Manifest.read(store, target).filter(manifest -> manifest.id().equals(output.id()));
+    private boolean isCommitted(Optional<Manifest> current) {
+        return current.stream().flatMap(Manifest::commits).anyMatch(output.id()::equals);
+    }
+
+    private Optional<Manifest> read(Optional<Entry> marker) throws IOException {
+        return marker.isEmpty() ? Optional.empty() : Manifest.read(store, marker.get());
+    }
+
+    private Location marker() {
+        return target.resolve(MARKER);
+    }
+
+    private static boolean isNestedMarker(String path) {
+        return path.endsWith("/" + MARKER);
+    }
+
+    private boolean isForeignData(String path) {
+        return Stream.of(path.split("/")).noneMatch(Glob::isHidden)
+                && Manifest.folderOf(target.resolve(path)).isEmpty();
     }
 
     private boolean isTry(String path) {
         return Manifest.folderOf(target.resolve(path)).equals(Optional.of(target));
     }
 
-    private Set<String> files() throws IOException {
-        Set<String> paths = new HashSet<>();
+    private Map<String, Entry> files() throws IOException {
+        Map<String, Entry> paths = new HashMap<>();
         Folders folders = new Folders(store);
         folders.fetch(target, "");
         addFiles(folders, target, paths);
         return paths;
     }
 
-    private void addFiles(Folders folders, Location folder, Set<String> paths) throws IOException {
+    private void addFiles(Folders folders, Location folder, Map<String, Entry> paths) throws IOException {
         for (Entry child : folders.children(folder)) {
             if (child.isFolder()) {
                 addFiles(folders, child.location(), paths);
@@ -108,7 +193,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                         "has a key that is not a valid path, so it cannot be replaced; delete it, or write"
                                 + " to another directory");
             } else {
-                paths.add(target.relative(child.location()));
+                paths.put(target.relative(child.location()), child);
             }
         }
     }

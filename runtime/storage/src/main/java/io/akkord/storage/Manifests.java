@@ -6,6 +6,7 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +50,32 @@ record Manifests(Map<Location, Manifest> byFolder) {
         Set<Location> parts = all(Manifest::parts);
         return parts.stream().noneMatch(walk::hasMissed)
                 && walk.files().stream().map(Entry::location).allMatch(parts::contains);
+    }
+
+    /** Fails if the walk did not see a matching part, unless a later commit of another directory has replaced it. */
+    void requireComplete(Walk walk) throws FileSystemException {
+        Set<Location> doomed = all(Manifest::doomed);
+        for (Map.Entry<Location, Manifest> output : byFolder.entrySet()) {
+            Location folder = output.getKey();
+            for (String path : output.getValue().parts()) {
+                Location part = folder.resolve(path);
+                if (walk.hasMissed(part)
+                        && !doomed.contains(part)
+                        && nearestOutput(part).equals(folder)) {
+                    throw new FileSystemException(
+                            part.toString(),
+                            null,
+                            "is missing, although " + folder.resolve(Committer.MARKER)
+                                    + " lists it; restore the file or write the directory again, or remove the"
+                                    + " file's line from that list if you deleted it on purpose");
+                }
+            }
+        }
+    }
+
+    private Location nearestOutput(Location part) {
+        Location folder = part.parent();
+        return byFolder.containsKey(folder) || folder.path().isEmpty() ? folder : nearestOutput(folder);
     }
 
     List<Entry> committed(Collection<Entry> files) {

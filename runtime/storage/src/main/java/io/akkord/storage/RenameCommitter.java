@@ -9,19 +9,60 @@ import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Commits by renaming a folder. Beside the target lie two hidden ones: that of the tries, and that of the commit, with
  * the {@code new} content and, from the first of two renames on, the {@code old} one, which is deleted last.
  *
- * <p>The id of the writing is in the name of an empty file, because Polars refuses a folder in which any other file has content.
+ * <p>Only one writer can move the target away. It then compares what it has moved with the version at which it began, and
+ * puts it back if they differ.
+ *
+ * <p>The IDs of this commit and the preceding ones are in the names of empty files, because Polars refuses a folder in
+ * which any other file has content.
  */
 record RenameCommitter(RenamingStore store, Location target, OutputFolder output) implements Committer {
     private static final String TRIES = ".tries";
     private static final String COMMIT = ".commit";
     private static final String TRASH = ".trash";
+    private static final String ID_FILE = "." + MARKER + ".";
+    private static final String EARLIER_FILE = ID_FILE + "after_";
+
+    @Override
+    public FolderVersion version() throws IOException {
+        return versionOf(target);
+    }
+
+    private FolderVersion versionOf(Location folder) throws IOException {
+        List<String> files = new ArrayList<>();
+        Entry found = store.stat(folder).orElse(null);
+        if (found != null) {
+            describe(found, "", files);
+        }
+        return FolderVersion.of(files.stream());
+    }
+
+    private void describe(Entry entry, String path, List<String> files) throws IOException {
+        if (entry.location().isLocal() && Files.isSymbolicLink(entry.location().toPath())) {
+            // A relative link leads elsewhere once its directory has been moved.
+            files.add(path);
+        } else if (!entry.isFolder()) {
+            files.add(FolderVersion.describe(path, entry));
+        } else {
+            for (Entry child : store.children(entry.location())) {
+                String name = child.location().name();
+                if (!Glob.isHidden(name) || name.startsWith(ID_FILE)) {
+                    describe(child, path + "/" + name, files);
+                }
+            }
+        }
+    }
 
     @Override
     public void requireFree() throws IOException {
@@ -33,8 +74,14 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     @Override
     public void write(Part part, Store.Bytes bytes) throws IOException {
-        FolderPermissions.makeStaging(store, target, beside(TRIES));
-        store.write(beside(TRIES).resolve(part.attempt()), bytes, true);
+        try {
+            FolderPermissions.makeStaging(store, target, beside(TRIES));
+            store.write(beside(TRIES).resolve(part.attempt()), bytes, true);
+        } catch (NoSuchFileException e) {
+            // The commit of another writer deletes the files of this one.
+            requireBase(target);
+            throw e;
+        }
     }
 
     @Override
@@ -46,17 +93,45 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         } catch (IOException e) {
             // Another try of this commit may have overtaken.
             if (!isCommitted()) {
+                discardIfOvertaken();
                 throw e;
             }
         }
         cleanUp();
     }
 
+    /** Reports a conflict if there is one, because it can be the cause of a failure in any step. */
+    private void discardIfOvertaken() throws IOException {
+        if (!version().conflictsWith(output.id()) || (exists(old()) && !exists(target)) || isCommitted()) {
+            return;
+        }
+        if (!exists(old())) {
+            trashCommit();
+            store.delete(beside(TRASH));
+            store.delete(beside(TRIES));
+        }
+        throw conflict();
+    }
+
+    private void requireBase(Location folder) throws IOException {
+        if (versionOf(folder).conflictsWith(output.id())) {
+            throw conflict();
+        }
+    }
+
+    private IOException conflict() {
+        return output.overwrite() ? Committer.conflict(target) : Committer.taken(target);
+    }
+
     private Location assemble(List<Part> parts) throws IOException {
         Location fresh = beside(COMMIT).resolve("new");
         FolderPermissions.makeStaging(store, target, beside(COMMIT));
         store.write(fresh.resolve(MARKER), out -> {}, true);
-        store.write(idFileIn(fresh), out -> {}, true);
+        store.write(fresh.resolve(ID_FILE + output.id()), out -> {}, true);
+        List<String> earlier = commits().stream().limit(REMEMBERED_COMMITS).toList();
+        if (!earlier.isEmpty()) {
+            store.write(fresh.resolve(EARLIER_FILE + String.join("_", earlier)), out -> {}, true);
+        }
         for (Part part : parts) {
             Location tried = beside(TRIES).resolve(part.attempt());
             Location named = fresh.resolve(part.name());
@@ -73,11 +148,13 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     private void swap(Location fresh) throws IOException {
         requireFree();
-        Location old = beside(COMMIT).resolve("old");
+        Location old = old();
         try {
             if (exists(target)) {
+                requireBase(target);
                 store.rename(target, old);
             }
+            requireBase(old);
             if (!output.overwrite() && !store.children(old).isEmpty()) {
                 throw Committer.taken(target);
             }
@@ -90,46 +167,61 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         }
     }
 
-    /** Also after writings that never came to their commit. */
+    /** Also deletes the files of other writes that can no longer commit. */
     private void cleanUp() throws IOException {
+        trashCommit();
+        store.delete(beside(TRASH));
+        store.delete(beside(TRIES));
+        Pattern staging = Pattern.compile(
+                Pattern.quote("." + target.name() + ".") + "(\\p{XDigit}{16})(" + TRIES + "|" + TRASH + ")");
+        for (Entry sibling : store.children(target.parent())) {
+            Matcher name = staging.matcher(sibling.location().name());
+            try {
+                if (name.matches() && !version().isBaseOf(name.group(1))) {
+                    store.delete(sibling.location());
+                }
+            } catch (FileSystemException e) {
+                // Its writer is still adding files, or is another user. Neither concerns this commit.
+            }
+        }
+    }
+
+    /** Takes one step, so that a late attempt of this commit has nowhere to move the target to. */
+    private void trashCommit() throws IOException {
         if (exists(beside(COMMIT))) {
-            // In one step, so that a late try of this commit has nowhere to move the target to.
             store.delete(beside(TRASH));
             store.rename(beside(COMMIT), beside(TRASH));
         }
-        for (Location left : leftBeside(store, target, TRIES, TRASH)) {
-            store.delete(left);
-        }
-    }
-
-    private static List<Location> leftBeside(Store store, Location target, String... endings) throws IOException {
-        Pattern ours = Pattern.compile(
-                Pattern.quote("." + target.name() + ".") + "\\p{XDigit}{16}(" + String.join("|", endings) + ")");
-        return store.children(target.parent()).stream()
-                .map(Entry::location)
-                .filter(location -> ours.matcher(location.name()).matches())
-                .toList();
     }
 
     private boolean isCommitted() throws IOException {
-        if (store.stat(target).filter(Entry::isFolder).isEmpty()) {
-            return false;
-        }
-        if (exists(idFileIn(target))) {
-            return true;
-        }
-        // Earlier releases wrote the id into the marker.
-        Entry marker = store.stat(target.resolve(MARKER)).orElse(null);
-        if (marker == null || marker.size() != output.id().length()) {
-            return false;
-        }
-        try (InputStream in = new RangeStream(store, marker, 0, marker.size())) {
-            return new String(in.readAllBytes(), UTF_8).equals(output.id());
-        }
+        return commits().contains(output.id());
     }
 
-    private Location idFileIn(Location folder) {
-        return folder.resolve("." + MARKER + "." + output.id());
+    /** Returns the IDs of the commits that the target remembers, newest first. */
+    private List<String> commits() throws IOException {
+        List<String> ids = new ArrayList<>();
+        if (store.stat(target).filter(Entry::isFolder).isEmpty()) {
+            return ids;
+        }
+        for (Entry child : store.children(target)) {
+            String name = child.location().name();
+            if (name.startsWith(EARLIER_FILE)) {
+                ids.addAll(List.of(name.substring(EARLIER_FILE.length()).split("_")));
+            } else if (name.startsWith(ID_FILE)) {
+                ids.add(0, name.substring(ID_FILE.length()));
+            } else if (name.equals(MARKER) && child.size() == output.id().length()) {
+                // Release 0.2 wrote the ID into the marker.
+                try (InputStream in = new RangeStream(store, child, 0, child.size())) {
+                    ids.add(0, new String(in.readAllBytes(), UTF_8));
+                }
+            }
+        }
+        return ids.stream().filter(OutputFolder::isId).toList();
+    }
+
+    private Location old() {
+        return beside(COMMIT).resolve("old");
     }
 
     private boolean exists(Location location) throws IOException {

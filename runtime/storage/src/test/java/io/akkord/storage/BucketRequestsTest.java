@@ -216,6 +216,22 @@ class BucketRequestsTest {
         }
     }
 
+    @Test
+    void aCommittedPartThatIsMissingFailsTheReadersThatNeedIt() throws IOException {
+        write(false, "a");
+        String sales = BUCKET + "/lake/sales";
+        String gone = storage.list(sales).get(0).url();
+        storage.delete(gone);
+
+        for (String pattern : List.of("", "/*/*.csv", "/day={0,1}")) {
+            assertThatThrownBy(() -> storage.list(sales + pattern)).hasMessageContainingAll(gone, "is missing");
+        }
+        assertThat(contents("lake/sales/day=1")).containsExactly("a");
+        assertThat(Listing.ofRemaining(storage, sales).files()).hasSize(2);
+        write(true, "b");
+        assertThat(contents("lake/sales")).containsExactly("b", "b", "b");
+    }
+
     private static String path(Random random, String choices) {
         String[] names = choices.split(" ");
         return random.ints(1 + random.nextInt(2), 0, names.length)

@@ -131,4 +131,9 @@ class LocalStoreTest extends OutputContract {
         write("out/_SUCCESS", folder.id());
         assertThat(OutputFolder.publish(folder, parts)).isEqualTo(files);
     }
+
+    @Test
+    void exactlyOneOfTwoInterleavedCommitsSucceedsAndItsDataStays() throws IOException {
+        overtakeACommitAtEachStep();
+    }
 }

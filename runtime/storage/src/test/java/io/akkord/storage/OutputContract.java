@@ -11,6 +11,7 @@ import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -67,6 +68,74 @@ abstract class OutputContract extends StoreContract {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(root + "/out");
         assertThat(contents("/out")).containsExactly("first");
+    }
+
+    @Test
+    void ofTwoOverlappingOverwritesTheLaterFailsAndLeavesNothingVisible() throws IOException {
+        for (String content : List.of("created", "replaced")) {
+            OutputFolder late = OutputFolder.open(root + "/out", true);
+            overwrite("/out", content);
+            List<Part> parts = List.of(late.write("a.csv", of("late")));
+
+            assertThatThrownBy(() -> OutputFolder.publish(late, List.of(parts)))
+                    .hasMessageContainingAll(root + "/out", "another writer");
+            assertThat(contents("/out")).containsExactly(content);
+        }
+        overwrite("/out", "last");
+        assertThat(everything()).hasSize(2);
+    }
+
+    @Test
+    void anOverwriteDeletesNeitherAPartitionNorAFileThatWasAddedMeanwhile() throws IOException {
+        overwrite("/out/day=1", "1");
+        OutputFolder beforePartition = OutputFolder.open(root + "/out", true);
+        overwrite("/out/day=2", "2");
+        assertThatThrownBy(() -> OutputFolder.publish(beforePartition, List.of()))
+                .hasMessageContaining("another writer");
+
+        OutputFolder beforeFile = OutputFolder.open(root + "/out", true);
+        write("out/day=3/a.csv", "3");
+        assertThatThrownBy(() -> OutputFolder.publish(beforeFile, List.of())).hasMessageContaining("another writer");
+        assertThat(contents("/out")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void onePartitionOfAnOutputCanBeReplacedOrEmptied() throws IOException {
+        OutputFolder all = OutputFolder.open(root + "/out", false);
+        OutputFolder.publish(
+                all, List.of(List.of(all.write("day=1/a.csv", of("1")), all.write("day=2/a.csv", of("2")))));
+        overwrite("/out/day=2", "new");
+        assertThat(contents("/out")).containsExactly("1", "new");
+        OutputFolder.publish(OutputFolder.open(root + "/out/day=2", true), List.of());
+        assertThat(contents("/out/*/*.csv")).containsExactly("1");
+    }
+
+    @Test
+    void aRepeatedCommitSucceedsWithoutDisturbingLaterWriters() throws IOException {
+        OutputFolder first = OutputFolder.open(root + "/out", true);
+        List<List<Part>> parts = List.of(List.of(first.write("a.csv", of("first"))));
+        OutputFolder.publish(first, parts);
+        OutputFolder second = OutputFolder.open(root + "/out", true);
+        Part part = second.write("a.csv", of("second"));
+
+        OutputFolder.publish(first, parts);
+        OutputFolder.publish(second, List.of(List.of(part)));
+        overwrite("/out", "third");
+        OutputFolder.publish(first, parts);
+        assertThat(contents("/out")).containsExactly("third");
+    }
+
+    @Test
+    void aWriteThatRelease03BeganCanBeCommitted() throws IOException {
+        overwrite("/out", "old");
+        OutputFolder stored = new OutputFolder(root + "/out", true, "9f3c56789abcdef0");
+        OutputFolder.publish(stored, List.of(List.of(stored.write("a.csv", of("new")))));
+        assertThat(contents("/out")).containsExactly("new");
+    }
+
+    void overwrite(String path, String content) throws IOException {
+        OutputFolder folder = OutputFolder.open(root + path, true);
+        OutputFolder.publish(folder, List.of(List.of(folder.write("a.csv", of(content)))));
     }
 
     @Test
@@ -181,24 +250,79 @@ abstract class OutputContract extends StoreContract {
         }
     }
 
-    /** Commits with a store that makes only so many changes, as if its process were killed then. */
-    private boolean isCutOff(OutputFolder folder, List<Part> parts, int steps) throws IOException {
-        Location target = Location.of(folder.url());
-        Store store = storage.store(target);
-        AtomicInteger left = new AtomicInteger(steps);
-        InvocationHandler mortal = (proxy, method, arguments) -> {
-            if (method.getName().matches("write|rename|delete.*") && left.getAndDecrement() <= 0) {
-                throw new CancellationException();
+    /** Runs a rival's whole commit before each change that a commit makes, in a new and in an existing directory. */
+    void overtakeACommitAtEachStep() throws IOException {
+        for (boolean exists : List.of(false, true)) {
+            int steps = 0;
+            while (isOvertaken(exists, steps)) {
+                steps++;
             }
-            return method.invoke(store, arguments);
-        };
-        Class<?>[] kinds = store.getClass().getInterfaces();
+            assertThat(steps).isGreaterThan(1);
+        }
+    }
+
+    private boolean isOvertaken(boolean exists, int steps) throws IOException {
+        root = newFolder();
+        if (exists) {
+            overwrite("/out", "old");
+        }
+        OutputFolder slow = OutputFolder.open(root + "/out", true);
+        OutputFolder rival = OutputFolder.open(root + "/out", true);
+        List<Part> slowParts = List.of(slow.write("a.csv", of("slow")));
+        List<Part> rivalParts = List.of(rival.write("a.csv", of("rival")));
+        List<String> winners = new ArrayList<>();
+        AtomicInteger left = new AtomicInteger(steps);
+
+        compete("slow", winners, slow, slowParts, () -> {
+            if (left.getAndDecrement() == 0) {
+                compete("rival", winners, rival, rivalParts, () -> {});
+            }
+        });
+
+        assertThat(winners).as("after %d steps", steps).hasSize(1).isEqualTo(contents("/out"));
+        return left.get() < 0;
+    }
+
+    private void compete(
+            String name, List<String> winners, OutputFolder folder, List<Part> parts, Runnable beforeChange) {
         try {
-            folder.committer((Store) Proxy.newProxyInstance(Store.class.getClassLoader(), kinds, mortal), target)
-                    .commit(parts);
+            commit(folder, parts, beforeChange);
+            winners.add(name);
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("another writer");
+        }
+    }
+
+    /** Commits with a store that makes only so many changes, as if its process were killed then. */
+    boolean isCutOff(OutputFolder folder, List<Part> parts, int steps) throws IOException {
+        AtomicInteger left = new AtomicInteger(steps);
+        try {
+            commit(folder, parts, () -> {
+                if (left.getAndDecrement() <= 0) {
+                    throw new CancellationException();
+                }
+            });
             return false;
         } catch (CancellationException e) {
             return true;
         }
+    }
+
+    private void commit(OutputFolder folder, List<Part> parts, Runnable beforeChange) throws IOException {
+        Location target = Location.of(folder.url());
+        Store store = storage.store(target);
+        InvocationHandler observed = (proxy, method, arguments) -> {
+            if (method.getName().matches("write|rename|replace|delete.*")) {
+                beforeChange.run();
+            }
+            try {
+                return method.invoke(store, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        Class<?>[] kinds = store.getClass().getInterfaces();
+        folder.committer((Store) Proxy.newProxyInstance(Store.class.getClassLoader(), kinds, observed), target)
+                .commit(parts);
     }
 }

@@ -38,6 +38,7 @@ public enum ClusterFeature {
     SPARSE_DATASETS(3, "sparse datasets"),
     REVISED_LEARNERS(3, "the learning algorithms of release 0.3"),
     ATTRIBUTES(4, "attributes of submissions and statuses"),
+    CHECKED_BAG_INPUTS(4, "checking the input of a bag that overwrites it"),
     ;
 
     private final int version;

@@ -68,7 +68,7 @@ public final class BagTasks<T> {
 
     /** Returns a task that writes the bag and yields the files, like {@link Actions#write}. */
     public Task<List<StoredFile>> write(Output output) {
-        Task<OutputFolder> folder = output.begin();
+        Task<OutputFolder> folder = output.begin(layout.inputFiles());
         return OutputFolder.commit(folder, layout.end(first -> output.writer(first, layout.size()), List.of(folder)));
     }
 

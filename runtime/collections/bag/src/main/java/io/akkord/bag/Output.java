@@ -1,9 +1,12 @@
 package io.akkord.bag;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.bag.file.InputListing;
 import io.akkord.bag.file.LineWriter;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
+import java.util.List;
 
 /**
  * Describes the directory and format to which a bag is {@linkplain Actions#write written}. Each record becomes one line
@@ -53,8 +56,16 @@ public final class Output {
         return new Output(folder, syntax, compression, true);
     }
 
-    Task<OutputFolder> begin() {
-        return OutputFolder.begin(folder, overwrites);
+    Task<OutputFolder> begin(List<InputListing> inputs) {
+        Task<OutputFolder> opened = OutputFolder.begin(folder, overwrites);
+        List<InputListing> replaced = inputs.stream()
+                .filter(input -> overwrites && input.reaches(folder))
+                .toList();
+        return replaced.isEmpty()
+                ? opened
+                : Task.combine(InputListing::requireUnchanged, opened, Task.literal(replaced))
+                        .impure()
+                        .before(ClusterFeature.CHECKED_BAG_INPUTS, () -> opened);
     }
 
     <T> LineWriter<T> writer(int firstPartition, int partitions) {

@@ -101,4 +101,16 @@ class TextFilesTest extends InlineBags {
                 .containsExactly("part-00000.txt", "part-00001.txt", "part-00002.txt");
         assertThat(read.toList()).containsExactly(2, 3, 1);
     }
+
+    @Test
+    void aBagThatReplacesItsInputKeepsWhatWasAddedAfterTheListing() {
+        String out = folder + "/out";
+        bags.of(List.of("a")).write(Output.text(out + "/day=1"));
+        Task<List<StoredFile>> compaction =
+                bags.lines(out).distinct().tasks().write(Output.text(out).overwriting());
+        bags.of(List.of("b")).write(Output.text(out + "/day=2"));
+
+        assertThatThrownBy(() -> session.compute(compaction)).hasMessageContaining("another writer");
+        assertThat(bags.lines(out).toList()).containsExactly("a", "b");
+    }
 }

@@ -2,6 +2,7 @@ package io.akkord.learn;
 
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.fitting.Digests;
+import io.akkord.storage.Listing;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -108,7 +109,7 @@ final class ModelFolder {
                 || storage.names(url).stream().noneMatch(isMeant)) {
             return found;
         }
-        return storage.list(url).stream()
+        return Listing.ofRemaining(storage, url).files().stream()
                 .filter(file -> isMeant.test(file.name()) && file.url().equals(Storage.resolve(url, file.name())))
                 .findFirst();
     }

@@ -142,6 +142,10 @@ public final class TableWriter {
      * destination is checked. See {@link TableTasks}.
      */
     public Task<List<StoredFile>> task(OutputFormat format, String folder) {
+        // The write begins before the inputs are listed, so that its commit detects every change that they lack.
+        OutputFolder output = table.runner
+                .step("folder")
+                .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, overwrites));
         Query query = plan(format);
         List<String> names = Names.of(query.columns());
         List<String> spelled = keys.stream()
@@ -151,12 +155,7 @@ public final class TableWriter {
             throw new TableException(
                     "no column is left for the files after partitioning by " + keys + "; partition by fewer columns");
         }
-        PartSink sink = new PartSink(
-                table.runner
-                        .step("folder")
-                        .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, overwrites)),
-                format,
-                spelled);
+        PartSink sink = new PartSink(output, format, spelled);
         return OutputFolder.commit(
                 Task.literal(sink.folder()), List.of(query.run(new Outputs.Folder(sink, query.columns()))));
     }

@@ -168,7 +168,7 @@ public final class MockS3 implements AutoCloseable {
             case "LIST" -> list(request, query);
             case "GET", "HEAD" -> read(request, exchange);
             case "PUT" -> write(
-                    request.key(), body, header(exchange, "If-None-Match").isEmpty());
+                    request.key(), body, header(exchange, "If-None-Match").isEmpty(), header(exchange, "If-Match"));
             case "DELETE" -> {
                 objects.remove(request.key());
                 yield new Answer(204, new byte[0]);
@@ -177,8 +177,11 @@ public final class MockS3 implements AutoCloseable {
         });
     }
 
-    private synchronized Answer write(String key, byte[] bytes, boolean replaces) {
-        if (!replaces && objects.containsKey(key)) {
+    private synchronized Answer write(String key, byte[] bytes, boolean replaces, String expectedEtag) {
+        Stored old = objects.get(key);
+        boolean isExpected =
+                expectedEtag.isEmpty() || (old != null && old.etag().equals(expectedEtag));
+        if (!isExpected || (!replaces && old != null)) {
             return Answer.error(412, "PreconditionFailed");
         }
         put(key, bytes);

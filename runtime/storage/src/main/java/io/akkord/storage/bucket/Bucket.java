@@ -180,6 +180,19 @@ final class Bucket {
         await(operators().plain.write(key(file), bytes, options), writing(file), timeFor(bytes.length));
     }
 
+    boolean canPutIfUnchanged() throws IOException {
+        return operators().plain.info.fullCapability.writeWithIfMatch;
+    }
+
+    void putIfUnchanged(Entry seen, byte[] bytes) throws IOException {
+        WriteOptions options =
+                WriteOptions.builder().ifMatch('"' + seen.version() + '"').build();
+        await(
+                operators().plain.write(key(seen.location()), bytes, options),
+                writing(seen.location()),
+                timeFor(bytes.length));
+    }
+
     /** After a failure the stream is left open: it cannot be aborted, and closing would publish what it has. */
     void putByParts(Location file, Spool content) throws IOException {
         int partBytes = Math.toIntExact(Math.max(Spool.MEMORY_BYTES, content.size() / MOST_PARTS));

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -154,6 +155,19 @@ public final class BucketStore implements FlatStore {
                 }
             });
             return true;
+        }
+    }
+
+    @Override
+    public boolean replace(Entry seen, byte[] bytes) throws IOException {
+        if (!retries.get(seen.location(), bucket::canPutIfUnchanged)) {
+            return ReplacementClaim.replace(this, seen, bytes);
+        }
+        try {
+            retries.run(seen.location(), () -> bucket.putIfUnchanged(seen, bytes));
+            return true;
+        } catch (FileAlreadyExistsException | NoSuchFileException changed) {
+            return false;
         }
     }
 

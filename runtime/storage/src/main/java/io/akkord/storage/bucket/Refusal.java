@@ -51,7 +51,7 @@ record Refusal(Service service, Location location, String right) {
     private IOException of(OpenDALException.Code code, boolean mayPass, String why) {
         String bucket = "the bucket '" + location.authority() + "' at " + service.server();
         boolean hasExpired = EXPIRED.matcher(why).find();
-        if (mayPass || (hasExpired && service.keys() != null)) {
+        if (mayPass || why.contains("ConditionalRequestConflict") || (hasExpired && service.keys() != null)) {
             return new Unavailable(service.server(), why);
         }
         if (hasExpired) {

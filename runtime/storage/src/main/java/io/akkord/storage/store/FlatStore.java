@@ -20,6 +20,13 @@ public interface FlatStore extends Store {
      */
     Map<Location, List<Entry>> tree(Location folder, String prefix) throws IOException;
 
+    /**
+     * Replaces a small file if it still has the version that was seen. Only one of several competing calls succeeds.
+     *
+     * @return false if the file has changed, possibly through this very call if an answer was lost
+     */
+    boolean replace(Entry seen, byte[] bytes) throws IOException;
+
     /** Leaves what lies below its name. */
     void deleteFile(Location file) throws IOException;
 }

@@ -29,6 +29,22 @@ class S3StoreTest extends ServerContract {
     }
 
     @Test
+    void exactlyOneOfTwoInterleavedCommitsSucceedsAndItsDataStays() throws IOException {
+        overtakeACommitAtEachStep();
+    }
+
+    @Test
+    void aResumedCleanUpKeepsAPartitionThatWasWrittenMeanwhile() throws IOException {
+        overwrite("/out/day=1", "old");
+        OutputFolder all = OutputFolder.open(root + "/out", true);
+        assertThat(isCutOff(all, List.of(), 1)).isTrue();
+        overwrite("/out/day=1", "new");
+
+        OutputFolder.publish(all, List.of());
+        assertThat(contents("/out")).containsExactly("new");
+    }
+
+    @Test
     void aRefusalNamesBucketRightAndIdentityButNoSecret() {
         try (Setting secret = Setting.of("AWS_SECRET_ACCESS_KEY", "wrong-secret")) {
             assertThatThrownBy(() -> write("a", "x"))

@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.bag.file.FileSplit;
 import io.akkord.bag.file.Format;
+import io.akkord.bag.file.InputListing;
 import io.akkord.bag.flow.BagStage;
 import io.akkord.bag.flow.Narrow;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 /** Makes the tasks of one action. */
 public final class BagPlanner {
     private final IdentityHashMap<BagPlan<?>, OpenStage<?>> known = new IdentityHashMap<>();
+    private final List<InputListing> listed = new ArrayList<>();
     private final Session session;
     private final long spillBytes;
     private final boolean checkpoints;
@@ -38,6 +40,7 @@ public final class BagPlanner {
     /** Has a worker list files, and waits for that. */
     public <T> OpenStage<T> files(String pattern, Format<T> format, long partitionBytes) {
         List<List<FileSplit>> partitions = session.compute(Task.call(FileSplit::list, pattern, format, partitionBytes));
+        listed.add(InputListing.of(pattern, partitions));
         return inputs(partitions.stream()
                         .map(splits -> splits.stream().map(Task::literal).toList())
                         .toList())
@@ -76,6 +79,10 @@ public final class BagPlanner {
                         .map(result -> result.<R>map(BagStage::checkpoint).checkpointed())
                         .toList()
                 : results;
+    }
+
+    List<InputListing> listed() {
+        return List.copyOf(listed);
     }
 
     long spillBytes() {

@@ -2,6 +2,7 @@ package io.akkord.bag.plan;
 
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
+import io.akkord.bag.file.InputListing;
 import io.akkord.bag.flow.BagStage;
 import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Ending;
@@ -32,6 +33,11 @@ public final class OpenStage<T> {
 
     BagPlanner planner() {
         return planner;
+    }
+
+    /** Returns the files that this stage and the earlier ones read. */
+    public List<InputListing> inputFiles() {
+        return planner.listed();
     }
 
     public int size() {

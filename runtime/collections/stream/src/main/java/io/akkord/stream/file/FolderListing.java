@@ -66,7 +66,7 @@ final class FolderListing {
         try {
             Location folder = Location.of(root);
             List<LogFile> files = new ArrayList<>();
-            for (StoredFile file : Listing.of(storage, root).files()) {
+            for (StoredFile file : Listing.ofRemaining(storage, root).files()) {
                 if (!file.url().startsWith(folder.url() + "/")) {
                     throw new StreamException(folder + " is not a folder; name one, and select files with matching()");
                 }
