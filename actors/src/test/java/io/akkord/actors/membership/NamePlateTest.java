@@ -11,7 +11,7 @@ import akka.cluster.Invalid;
 import akka.cluster.Valid;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.gateway.OldProtocolResponder;
+import io.akkord.actors.compat.OldProtocolResponder;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;

@@ -1,4 +1,4 @@
-package io.akkord.actors.gateway;
+package io.akkord.actors.compat;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
