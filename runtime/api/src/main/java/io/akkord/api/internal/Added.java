@@ -11,4 +11,7 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-public @interface Added {}
+public @interface Added {
+    /** The features without which the component is left out even if it is present, so that older nodes can read the record. */
+    ClusterFeature[] requires() default {};
+}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.execution.allow.AllowList;
@@ -34,6 +35,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A named training of the last release continues only if the same program still builds its graph, byte for byte. */
 class ReleasedGraphsTest {
@@ -42,7 +46,11 @@ class ReleasedGraphsTest {
     private static final Target TARGET = new Target(Target.Kind.CLASSES, "side", List.of("down", "up"));
 
     private static Dataset raw(Target target) {
-        List<Partition> partitions = IntStream.range(0, 3)
+        return raw(target, 3);
+    }
+
+    private static Dataset raw(Target target, int count) {
+        List<Partition> partitions = IntStream.range(0, count)
                 .mapToObj(i -> new Partition(
                         "rows",
                         "partition-" + i,
@@ -56,17 +64,23 @@ class ReleasedGraphsTest {
     }
 
     private static Dataset oneHot(Target target, int cities) {
+        return oneHot(raw(target), cities);
+    }
+
+    private static Dataset oneHot(Dataset raw, int cities) {
         List<String> names =
                 IntStream.range(0, cities).mapToObj(i -> "city" + i).sorted().toList();
-        return raw(target).with(new Indicators(LAYOUT, List.of(Feature.of(LAYOUT, "city")), List.of(names)));
+        return raw.with(new Indicators(LAYOUT, List.of(Feature.of(LAYOUT, "city")), List.of(names)));
     }
 
     private static String digest(Task<?> task) {
+        return digest(task, ClusterVersion.OLDEST);
+    }
+
+    private static String digest(Task<?> task, int version) {
         ValueCodec codec = new ValueCodec(AllowList.everything(), ReleasedGraphsTest.class.getClassLoader());
         return Long.toHexString(GraphCompiler.compile(
-                        Graph.of(task),
-                        GraphOptions.DEFAULT,
-                        new OperationEncoder(codec.forCluster(ClusterVersion.OLDEST)))
+                        Graph.of(task), GraphOptions.DEFAULT, new OperationEncoder(codec.forCluster(version)))
                 .digest());
     }
 
@@ -127,5 +141,47 @@ class ReleasedGraphsTest {
                         "fb97fa378952fc7c",
                         "66edd65f8d690252",
                         "55b38e855619bb48");
+    }
+
+    static Stream<Arguments> defaultsOfRelease02() {
+        return Stream.of(
+                Arguments.of(
+                        Svm.rbf().withProbabilities(),
+                        Svm.rbf().withShardRows(5000).withProbabilities(),
+                        3),
+                Arguments.of(
+                        Boosting.ofRounds(250),
+                        Boosting.ofRounds(250).withStretch(100).withSeed(0),
+                        3),
+                Arguments.of(
+                        Boosting.ofRounds(99),
+                        Boosting.ofRounds(99).withShardBytes(32 << 20).withSeed(0),
+                        90),
+                Arguments.of(
+                        Forest.ofTrees(99),
+                        Forest.ofTrees(99).withShardBytes(32 << 20).withSeed(0),
+                        90),
+                Arguments.of(
+                        LinearSvm.ofCost(1),
+                        LinearSvm.ofCost(1).withShardBytes(32 << 20).withSeed(0),
+                        90),
+                Arguments.of(
+                        LogisticRegression.ofCost(1),
+                        LogisticRegression.ofCost(1).withShardBytes(4 << 20),
+                        90));
+    }
+
+    @ParameterizedTest
+    @MethodSource("defaultsOfRelease02")
+    void anOptionThatIsSetToAnOldDefaultTakesEffectExceptInOldGraphs(Learner unset, Learner set, int partitions) {
+        Dataset data = oneHot(raw(TARGET, partitions), 300);
+        for (int version = ClusterVersion.OLDEST; version <= ClusterVersion.NEWEST; version++) {
+            boolean isOld = !ClusterFeature.EXPLICIT_OPTIONS.isIn(version);
+            assertThat(digest(set.fit(data), version).equals(digest(unset.fit(data), version)))
+                    .as("equal graphs in version %d", version)
+                    .isEqualTo(isOld);
+            ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(version);
+            assertThat(codec.decode(codec.encode(set))).isEqualTo(isOld ? unset : set);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Members;
@@ -46,6 +47,9 @@ final class RecordForm {
     /** The shape without any {@link Added} component, then those with one more each; the last is that of the whole record. */
     private final int[] shapes;
 
+    /** The cluster version that each added component requires. */
+    private final int[] addedSince;
+
     private final IntFunction<String> places = this::describe;
 
     private RecordForm(Class<?> type) {
@@ -77,10 +81,20 @@ final class RecordForm {
                 && components[released - 1].isAnnotationPresent(Added.class)) {
             released--;
         }
+        this.addedSince = Arrays.stream(components, released, components.length)
+                .mapToInt(RecordForm::requiredVersion)
+                .toArray();
         this.shapes = new int[components.length - released + 1];
         for (int added = 0; added < shapes.length; added++) {
             shapes[added] = members.shapeOfFirst(released + added);
         }
+    }
+
+    private static int requiredVersion(RecordComponent added) {
+        return Arrays.stream(added.getAnnotation(Added.class).requires())
+                .mapToInt(ClusterFeature::version)
+                .max()
+                .orElse(0);
     }
 
     static RecordForm of(Class<?> type) {
@@ -94,7 +108,7 @@ final class RecordForm {
             described[added] = TypeNames.describe(type, form.shapes[added]);
         }
         return (out, value) -> {
-            int added = form.addedIn(value);
+            int added = form.addedIn(value, out.clusterVersion());
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
             out.type(type, added == 0 ? type : described[added], described[added]);
@@ -112,9 +126,11 @@ final class RecordForm {
     }
 
     /** How many of the added components have to be written. */
-    private int addedIn(Object value) {
+    private int addedIn(Object value, int clusterVersion) {
         int added = shapes.length - 1;
-        while (added > 0 && Optional.empty().equals(get(getters[released() + added - 1], value))) {
+        while (added > 0
+                && (clusterVersion < addedSince[added - 1]
+                        || Optional.empty().equals(get(getters[released() + added - 1], value)))) {
             added--;
         }
         return added;

@@ -3,6 +3,7 @@ package io.akkord.execution.value;
 import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.layout.Layout;
@@ -60,6 +61,7 @@ final class ValueWriter implements ByteSink {
     private int size;
     private int depth;
     private Layouts layouts = Layouts.NOWHERE;
+    private int clusterVersion = ClusterVersion.NEWEST;
     private @Nullable List<Layout> described;
     private int libraryDepth;
     private @Nullable Set<Class<?>> stateClasses;
@@ -82,6 +84,15 @@ final class ValueWriter implements ByteSink {
     /** Hands the bytes on in pieces of at most 128 KiB; {@link #finish} hands on the last. */
     static ValueWriter draining(ByteSink drain) {
         return new ValueWriter(64, DRAINED_PIECE, drain);
+    }
+
+    ValueWriter forCluster(int version) {
+        clusterVersion = version;
+        return this;
+    }
+
+    int clusterVersion() {
+        return clusterVersion;
     }
 
     ValueWriter with(Layouts place) {
@@ -170,6 +181,7 @@ final class ValueWriter implements ByteSink {
     /** Writes a value into a new writer, so that it can be read without what stands before it here. */
     ValueWriter apart(@Nullable Object value, ValueWriter own) {
         own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
+        own.clusterVersion = clusterVersion;
         own.depth = depth;
         own.refused = refused;
         Forms.write(own, value);

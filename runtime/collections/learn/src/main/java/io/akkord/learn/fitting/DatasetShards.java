@@ -9,6 +9,8 @@ public final class DatasetShards {
     /** 190,000 rows of 20 numbers. */
     public static final long USUAL_BYTES = 32 << 20;
 
+    public static final UnsetOption<Long> UNSET_BYTES = new UnsetOption<>(USUAL_BYTES);
+
     private static final long LEAST_BYTES = 1 << 10;
     private static final long MOST_BYTES = 1 << 30;
 

@@ -2,6 +2,8 @@ package io.akkord.learn.fitting;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +16,17 @@ public final class FormerLearners {
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private FormerLearners() {}
+
+    /**
+     * Returns a training that keeps the meaning of its options in the graphs of release 0.3.
+     *
+     * @param stored the learner without the {@linkplain UnsetOption#explicit explicit values}, which that release lacks
+     */
+    public static Task<Model> withStoredOptions(Task<Model> present, Learner learner, Learner stored, Dataset data) {
+        return learner.equals(stored)
+                ? present
+                : present.before(ClusterFeature.EXPLICIT_OPTIONS, () -> stored.fit(data));
+    }
 
     /**
      * Returns the present training, which {@linkplain Task#before supersedes} the former one.

@@ -1,11 +1,14 @@
 package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
+import io.akkord.learn.fitting.UnsetOption;
 import io.akkord.learn.linear.internal.LinearFit;
 import io.akkord.learn.linear.internal.LinearTraining;
 import io.akkord.learn.linear.internal.LogisticLoss;
@@ -16,6 +19,7 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Moments;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Fits a logistic regression classifier, which is multinomial for more than two classes. Rows may have sample weights
@@ -32,14 +36,26 @@ import java.util.List;
  * @param tolerance the gradient magnitude at which the solver stops
  * @param passes the maximum number of passes over the data
  * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param explicitShardBytes the value of {@code pileBytes} if it was set to 4 MiB, which otherwise means
+ *     that it is not set
  */
-public record LogisticRegression(double cost, double tolerance, int passes, long pileBytes) implements Learner {
+public record LogisticRegression(
+        double cost,
+        double tolerance,
+        int passes,
+        long pileBytes,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        implements Learner {
 
     private static final double USUAL_TOLERANCE = 1e-7;
     private static final int USUAL_PASSES = 5000;
 
-    /** This value stands for the default, which depends on the data. Only former trainings take it literally. */
-    private static final long USUAL_PILE_BYTES = 4 << 20;
+    private static final UnsetOption<Long> UNSET_BYTES = new UnsetOption<>(4L << 20);
+
+    /** Creates a learner for which a shard size of 4 MiB means that the option is not set. */
+    public LogisticRegression(double cost, double tolerance, int passes, long pileBytes) {
+        this(cost, tolerance, passes, pileBytes, Optional.empty());
+    }
 
     /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LogisticRegression {
@@ -57,7 +73,7 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
      * @throws io.akkord.learn.data.LearnException unless the cost is positive and finite
      */
     public static LogisticRegression ofCost(double cost) {
-        return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, USUAL_PILE_BYTES);
+        return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, UNSET_BYTES.placeholder());
     }
 
     /**
@@ -65,7 +81,7 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
      * largest gradient component of the mean loss over standardized features. The default is 1e-7.
      */
     public LogisticRegression withTolerance(double value) {
-        return new LogisticRegression(cost, value, passes, pileBytes);
+        return new LogisticRegression(cost, value, passes, pileBytes, explicitShardBytes);
     }
 
     /**
@@ -78,18 +94,17 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
      * @throws io.akkord.learn.data.LearnException if {@code most} is less than 1
      */
     public LogisticRegression withPasses(int most) {
-        return new LogisticRegression(cost, tolerance, most, pileBytes);
+        return new LogisticRegression(cost, tolerance, most, pileBytes, explicitShardBytes);
     }
 
     /**
      * Returns a copy that runs all passes in a single task for datasets up to the given
      * {@linkplain Dataset#bytes() size}. For larger datasets, each pass sums the gradients of all partitions.
      *
-     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows. A value of exactly 4 MiB selects the
-     * default.
+     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows.
      */
     public LogisticRegression withShardBytes(long bytes) {
-        return new LogisticRegression(cost, tolerance, passes, bytes);
+        return new LogisticRegression(cost, tolerance, passes, bytes, UNSET_BYTES.explicit(bytes));
     }
 
     /** Calls {@link #withShardBytes}, which is the preferred name. */
@@ -109,10 +124,12 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
         Task<LinearFit> fit = training.fit(
                 data,
                 List.of(Task.literal(LogisticLoss.of(data.counts()))),
-                pileBytes == USUAL_PILE_BYTES ? LinearTraining.usualShardBytes(data) : pileBytes);
-        return Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
-                .checkpointed()
-                .before(ClusterFeature.REVISED_LEARNERS, () -> formerFit(data));
+                UNSET_BYTES.given(pileBytes, explicitShardBytes).orElseGet(() -> LinearTraining.usualShardBytes(data)));
+        Task<Model> model = Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
+                .checkpointed();
+        model = FormerLearners.withStoredOptions(
+                model, this, new LogisticRegression(cost, tolerance, passes, pileBytes), data);
+        return model.before(ClusterFeature.REVISED_LEARNERS, () -> formerFit(data));
     }
 
     /** Builds the model from the solver's result. This method is public only so that workers can call it. */

@@ -1,6 +1,8 @@
 package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
@@ -17,6 +19,7 @@ import io.akkord.learn.model.Model;
 import io.akkord.learn.svm.solve.Planes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -27,12 +30,25 @@ import java.util.stream.IntStream;
  * @param epsilon the largest regression error that is not penalized
  * @param pileBytes the shard size that {@link #withShardBytes} sets
  * @param seed a seed that only trainings started by the previous release use
+ * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
+ *     that it is not set
  */
-public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) implements Learner {
+public record LinearSvm(
+        double cost,
+        double epsilon,
+        long pileBytes,
+        long seed,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        implements Learner {
 
     private static final String NAME = "a linear vector machine";
     private static final double TOLERANCE = 1e-7;
     private static final int MOST_PASSES = 50_000;
+
+    /** Creates a learner for which a shard size of 32 MiB means that the option is not set. */
+    public LinearSvm(double cost, double epsilon, long pileBytes, long seed) {
+        this(cost, epsilon, pileBytes, seed, Optional.empty());
+    }
 
     /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LinearSvm {
@@ -50,18 +66,17 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
 
     /** Returns a copy that does not penalize regression errors up to the given size. The default is 0. */
     public LinearSvm withEpsilon(double value) {
-        return new LinearSvm(cost, value, pileBytes, seed);
+        return new LinearSvm(cost, value, pileBytes, seed, explicitShardBytes);
     }
 
     /**
      * Returns a copy that trains in a single task for datasets up to the given {@linkplain Dataset#bytes() size}. For
      * larger datasets, each pass sums the gradients of all partitions.
      *
-     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows. A value of exactly 32 MiB selects the
-     * default.
+     * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows.
      */
     public LinearSvm withShardBytes(long bytes) {
-        return new LinearSvm(cost, epsilon, bytes, seed);
+        return new LinearSvm(cost, epsilon, bytes, seed, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
     /** Calls {@link #withShardBytes}, which is the preferred name. */
@@ -71,7 +86,7 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
 
     /** Returns a copy with the given seed. The seed affects only trainings that the previous release started. */
     public LinearSvm withSeed(long value) {
-        return new LinearSvm(cost, epsilon, pileBytes, value);
+        return new LinearSvm(cost, epsilon, pileBytes, value, explicitShardBytes);
     }
 
     @Override
@@ -82,9 +97,12 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
         Task<LinearFit> fit = training.fit(
                 data,
                 losses(data),
-                pileBytes == DatasetShards.USUAL_BYTES ? LinearTraining.usualShardBytes(data) : pileBytes);
+                DatasetShards.UNSET_BYTES
+                        .given(pileBytes, explicitShardBytes)
+                        .orElseGet(() -> LinearTraining.usualShardBytes(data)));
         Task<Model> model =
                 Task.combine(LinearSvm::modelOf, Task.literal(data), fit).checkpointed();
+        model = FormerLearners.withStoredOptions(model, this, new LinearSvm(cost, epsilon, pileBytes, seed), data);
         return data.isWeighted() ? model : FormerLearners.superseded(NAME, model, () -> formerFit(data));
     }
 

@@ -1,6 +1,8 @@
 package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
@@ -10,6 +12,7 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.InnerSplits;
 import io.akkord.learn.fitting.Require;
+import io.akkord.learn.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Moments;
@@ -18,6 +21,7 @@ import io.akkord.learn.svm.solve.Cascade;
 import io.akkord.learn.svm.solve.SmoTraining;
 import io.akkord.learn.svm.solve.Solver;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -37,14 +41,21 @@ import java.util.stream.IntStream;
  * @param hasProbabilities whether class probabilities are calibrated
  * @param pileRows the shard size that {@link #withShardRows} sets
  * @param seed the random seed for shards and calibration folds
+ * @param explicitShardRows the value of {@code pileRows} if it was set to 5,000, which otherwise means
+ *     that it is not set
  */
-public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) implements Learner {
+public record Svm(
+        Solver solver,
+        boolean hasProbabilities,
+        int pileRows,
+        long seed,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitShardRows)
+        implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Svm.class.getName());
     private static final String NAME = "an SVM";
 
-    /** This value stands for the default, which depends on the data. Only former trainings take it literally. */
-    private static final int USUAL_PILE_ROWS = 5000;
+    private static final UnsetOption<Integer> UNSET_ROWS = new UnsetOption<>(5000);
 
     private static final int CASCADE_SHARD_ROWS = 20_000;
     private static final int FEWEST_PILE_ROWS = 10;
@@ -52,6 +63,11 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
 
     /** Enough for a curve with two parameters. */
     private static final double ROWS_TO_CALIBRATE = 10_000;
+
+    /** Creates a learner for which a shard size of 5,000 means that the option is not set. */
+    public Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) {
+        this(solver, hasProbabilities, pileRows, seed, Optional.empty());
+    }
 
     /** Creates a learner, rejecting a shard size that is out of range. */
     public Svm {
@@ -76,7 +92,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     private static Svm of(Solver solver) {
-        return new Svm(solver, false, USUAL_PILE_ROWS, 0);
+        return new Svm(solver, false, UNSET_ROWS.placeholder(), 0);
     }
 
     /** Returns a copy with the given penalty for margin violations ({@code C} in scikit-learn). The default is 1. */
@@ -113,17 +129,17 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
      * AUC. With this option, {@link #fit} rejects a regression dataset.
      */
     public Svm withProbabilities() {
-        return new Svm(solver, true, pileRows, seed);
+        return new Svm(solver, true, pileRows, seed, explicitShardRows);
     }
 
     /**
      * Returns a copy with the given maximum number of rows per shard in the first level of the cascade. The solution is
      * exact if the data fits into one shard.
      *
-     * <p>By default, a single shard holds up to 250,000 rows and 128 MiB. A value of exactly 5,000 selects the default.
+     * <p>By default, a single shard holds up to 250,000 rows and 128 MiB.
      */
     public Svm withShardRows(int rows) {
-        return new Svm(solver, hasProbabilities, rows, seed);
+        return new Svm(solver, hasProbabilities, rows, seed, UNSET_ROWS.explicit(rows));
     }
 
     /** Calls {@link #withShardRows}, which is the preferred name. */
@@ -133,12 +149,12 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
 
     /** Returns a copy with the given seed for shards and calibration folds. The default is 0. */
     public Svm withSeed(long value) {
-        return new Svm(solver, hasProbabilities, pileRows, value);
+        return new Svm(solver, hasProbabilities, pileRows, value, explicitShardRows);
     }
 
     /** Returns a copy with other solver settings. This method is public only so that workers can call it. */
     public Svm with(Solver other) {
-        return new Svm(other, hasProbabilities, pileRows, seed);
+        return new Svm(other, hasProbabilities, pileRows, seed, explicitShardRows);
     }
 
     @Override
@@ -158,6 +174,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
                             + shards(data) + " shards, which approximates the optimum");
         }
         Task<Model> model = model(data, cascade(scaled, data), () -> margins(scaled, data));
+        model = FormerLearners.withStoredOptions(model, this, new Svm(solver, hasProbabilities, pileRows, seed), data);
         return data.isWeighted()
                 ? model
                 : FormerLearners.superseded(
@@ -173,13 +190,13 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     private int shards(Dataset data) {
-        boolean isDefault = pileRows == USUAL_PILE_ROWS;
-        long byRows = DatasetShards.needed(data.count(), isDefault ? CASCADE_SHARD_ROWS : pileRows);
+        Optional<Integer> given = UNSET_ROWS.given(pileRows, explicitShardRows);
+        long byRows = DatasetShards.needed(data.count(), given.orElse(CASCADE_SHARD_ROWS));
         if (isTooLargeForOneTask(data)) {
             long byBytes = DatasetShards.needed(data.bytes(), DatasetShards.USUAL_BYTES);
             return Math.toIntExact(Math.min(data.count(), Math.max(byRows, byBytes)));
         }
-        return isDefault ? 1 : (int) byRows;
+        return given.isEmpty() ? 1 : (int) byRows;
     }
 
     private Task<String> formerCascade(Task<Solver> scaled, Dataset data) {

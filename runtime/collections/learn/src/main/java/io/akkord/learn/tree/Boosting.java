@@ -2,6 +2,7 @@ package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
@@ -9,6 +10,7 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
+import io.akkord.learn.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
@@ -44,6 +46,10 @@ import java.util.stream.Stream;
  * @param pileBytes the shard size that {@link #withShardBytes} sets
  * @param seed the random seed
  * @param options the loss, categorical features and validation settings, if any are set
+ * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
+ *     that it is not set
+ * @param explicitStretch the value of {@code stretch} if it was set to 100, which otherwise means
+ *     that it is not set
  */
 public record Boosting(
         int rounds,
@@ -52,7 +58,9 @@ public record Boosting(
         int stretch,
         long pileBytes,
         long seed,
-        @Added Optional<BoostingOptions> options)
+        @Added Optional<BoostingOptions> options,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitStretch)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Boosting.class.getName());
@@ -60,10 +68,23 @@ public record Boosting(
     private static final int USUAL_LEAVES = 31;
     private static final int USUAL_LEAF_ROWS = 20;
     private static final int USUAL_STRETCH = 100;
+    private static final UnsetOption<Integer> UNSET_STRETCH = new UnsetOption<>(USUAL_STRETCH);
 
     /** Creates a learner with the default loss and without validation. */
     public Boosting(int rounds, double rate, Growth growth, int stretch, long pileBytes, long seed) {
         this(rounds, rate, growth, stretch, pileBytes, seed, Optional.empty());
+    }
+
+    /** Creates a learner for which 100 trees per task or a shard size of 32 MiB means that the option is not set. */
+    public Boosting(
+            int rounds,
+            double rate,
+            Growth growth,
+            int stretch,
+            long pileBytes,
+            long seed,
+            Optional<BoostingOptions> options) {
+        this(rounds, rate, growth, stretch, pileBytes, seed, options, Optional.empty(), Optional.empty());
     }
 
     /** Creates a learner, rejecting hyperparameters that are out of range. */
@@ -99,7 +120,8 @@ public record Boosting(
      * @throws io.akkord.learn.data.LearnException if the rate is out of range
      */
     public Boosting withRate(double value) {
-        return new Boosting(rounds, value, growth, stretch, pileBytes, seed, options);
+        return new Boosting(
+                rounds, value, growth, stretch, pileBytes, seed, options, explicitShardBytes, explicitStretch);
     }
 
     /**
@@ -150,22 +172,30 @@ public record Boosting(
     /**
      * Returns a copy that grows the given number of trees per task, which bounds the work that a crash loses.
      *
-     * <p>By default, a task grows 100 trees, or more if the dataset is so small that they take only seconds. A value of
-     * exactly 100 selects the default.
+     * <p>By default, a task grows 100 trees, or more if the dataset is so small that they take only seconds.
      */
     public Boosting withStretch(int most) {
-        return new Boosting(rounds, rate, growth, most, pileBytes, seed, options);
+        return new Boosting(
+                rounds, rate, growth, most, pileBytes, seed, options, explicitShardBytes, UNSET_STRETCH.explicit(most));
     }
 
     /**
      * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
      * tree then uses only one shard, which may reduce accuracy.
      *
-     * <p>By default, only data that exceeds a worker's working memory is divided. A value of exactly 32 MiB selects the
-     * default.
+     * <p>By default, only data that exceeds a worker's working memory is divided.
      */
     public Boosting withShardBytes(long bytes) {
-        return new Boosting(rounds, rate, growth, stretch, bytes, seed, options);
+        return new Boosting(
+                rounds,
+                rate,
+                growth,
+                stretch,
+                bytes,
+                seed,
+                options,
+                DatasetShards.UNSET_BYTES.explicit(bytes),
+                explicitStretch);
     }
 
     /** Calls {@link #withShardBytes}, which is the preferred name. */
@@ -175,7 +205,8 @@ public record Boosting(
 
     /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Boosting withSeed(long value) {
-        return new Boosting(rounds, rate, growth, stretch, pileBytes, value, options);
+        return new Boosting(
+                rounds, rate, growth, stretch, pileBytes, value, options, explicitShardBytes, explicitStretch);
     }
 
     /**
@@ -271,11 +302,21 @@ public record Boosting(
     }
 
     private Boosting with(BoostingOptions other) {
-        return new Boosting(rounds, rate, growth, stretch, pileBytes, seed, Optional.of(other));
+        return new Boosting(
+                rounds,
+                rate,
+                growth,
+                stretch,
+                pileBytes,
+                seed,
+                Optional.of(other),
+                explicitShardBytes,
+                explicitStretch);
     }
 
     private Boosting with(Growth other) {
-        return new Boosting(rounds, rate, other, stretch, pileBytes, seed, options);
+        return new Boosting(
+                rounds, rate, other, stretch, pileBytes, seed, options, explicitShardBytes, explicitStretch);
     }
 
     @Override
@@ -308,14 +349,19 @@ public record Boosting(
                 given().patience(),
                 seed,
                 footprint);
-        Task<Integer> shards = footprint.shards(training, pileBytes, rounds, "rounds");
-        int trees = stretch == USUAL_STRETCH ? Math.max(stretch, BoostingPlan.treesOfATask(data)) : stretch;
+        Task<Integer> shards = footprint.shards(
+                training, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), rounds, "rounds");
+        int trees = UNSET_STRETCH
+                .given(stretch, explicitStretch)
+                .orElseGet(() -> Math.max(USUAL_STRETCH, BoostingPlan.treesOfATask(data)));
         Task<Model> model = Task.combine(
                 Boosting::model,
                 Task.literal(data),
                 Task.literal(plan),
                 shards,
                 plan.tasks(data, split, trees, shards));
+        model = FormerLearners.withStoredOptions(
+                model, this, new Boosting(rounds, rate, growth, stretch, pileBytes, seed, options), data);
         return options.isPresent()
                 ? model
                 : FormerLearners.superseded("boosting", model, () -> FormerTrees.fit(this, data));

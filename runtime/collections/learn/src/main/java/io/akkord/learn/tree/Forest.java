@@ -2,10 +2,12 @@ package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
+import io.akkord.learn.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.OneHot;
@@ -37,12 +39,22 @@ import java.util.Optional;
  * @param pileBytes the shard size that {@link #withShardBytes} sets
  * @param seed the random seed
  * @param leaves an explicit leaf limit, present only if it equals the value that otherwise selects the default
+ * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
+ *     that it is not set
  */
-public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added Optional<Integer> leaves)
+public record Forest(
+        int trees,
+        Growth growth,
+        long pileBytes,
+        long seed,
+        @Added Optional<Integer> leaves,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
         implements Learner {
 
-    /** It stands for the default, and is the least that the default allows. */
+    /** The lowest limit that is chosen by default. */
     private static final int USUAL_LEAVES = 4096;
+
+    private static final UnsetOption<Integer> UNSET_LEAVES = new UnsetOption<>(USUAL_LEAVES);
 
     /** So many take about 170 MB. */
     private static final int LEAVES_OF_ALL_TREES = 1 << 22;
@@ -50,6 +62,11 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
     /** Creates a learner whose leaf limit is determined by {@code growth} alone. */
     public Forest(int trees, Growth growth, long pileBytes, long seed) {
         this(trees, growth, pileBytes, seed, Optional.empty());
+    }
+
+    /** Creates a learner for which a shard size of 32 MiB means that the option is not set. */
+    public Forest(int trees, Growth growth, long pileBytes, long seed, Optional<Integer> leaves) {
+        this(trees, growth, pileBytes, seed, leaves, Optional.empty());
     }
 
     /** Creates a learner, requiring at least one tree and a valid shard size. */
@@ -93,11 +110,7 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
      */
     public Forest withLeaves(int most) {
         return new Forest(
-                trees,
-                growth.withLeaves(most),
-                pileBytes,
-                seed,
-                most == USUAL_LEAVES ? Optional.of(most) : Optional.empty());
+                trees, growth.withLeaves(most), pileBytes, seed, UNSET_LEAVES.explicit(most), explicitShardBytes);
     }
 
     /**
@@ -128,11 +141,10 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
      * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
      * tree then uses only one shard, which may reduce accuracy.
      *
-     * <p>By default, only data that exceeds a worker's working memory is divided. A value of exactly 32 MiB selects the
-     * default.
+     * <p>By default, only data that exceeds a worker's working memory is divided.
      */
     public Forest withShardBytes(long bytes) {
-        return new Forest(trees, growth, bytes, seed, leaves);
+        return new Forest(trees, growth, bytes, seed, leaves, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
     /** Calls {@link #withShardBytes}, which is the preferred name. */
@@ -142,11 +154,11 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
 
     /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Forest withSeed(long value) {
-        return new Forest(trees, growth, pileBytes, value, leaves);
+        return new Forest(trees, growth, pileBytes, value, leaves, explicitShardBytes);
     }
 
     private Forest with(Growth other) {
-        return new Forest(trees, other, pileBytes, seed, leaves);
+        return new Forest(trees, other, pileBytes, seed, leaves, explicitShardBytes);
     }
 
     @Override
@@ -161,13 +173,15 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
         data.neededBy("a forest").numbers().labels();
         Growth chosen = growth.unlessGiven(
                 data.target().hasClasses() ? 1 / Math.sqrt(data.layout().width()) : 1);
-        if (growth.leaves() == USUAL_LEAVES && leaves.isEmpty()) {
+        if (UNSET_LEAVES.given(growth.leaves(), leaves).isEmpty()) {
             chosen = chosen.withLeaves(
                     Math.max(USUAL_LEAVES, Math.min(Growth.MOST_LEAVES, LEAVES_OF_ALL_TREES / trees)));
         }
         ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
-        Task<Integer> shards = plan.footprint().shards(data, pileBytes, trees, "trees");
+        Task<Integer> shards = plan.footprint()
+                .shards(data, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), trees, "trees");
         Task<Model> model = Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
+        model = FormerLearners.withStoredOptions(model, this, new Forest(trees, growth, pileBytes, seed, leaves), data);
         return FormerLearners.superseded("a forest", model, () -> FormerTrees.fit(this, data));
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.table.source;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,14 @@ class JsonSourceTest extends WithFiles {
 
             assertRefused(json(text, JSON.sampleSize(2)), 100, "a.json, row 10, " + problem.getValue(), "sample_size");
         }
+    }
+
+    @Test
+    void aSampleOfExactly20000RowsIsNotCutShortLikeTheDefaultOne() throws Exception {
+        String text = ("{\"s\": \"" + "x".repeat(10_000) + "\"}\n").repeat(500) + "{\"late\": 1}\n";
+
+        assertRefused(json(text, JSON), "'late'", "sample_size");
+        assertThat(Sources.facts(json(text, JSON.sampleSize(20_000))).columns()).hasSize(2);
     }
 
     @Test

@@ -66,7 +66,7 @@ final class FileSample {
                         .toList(),
                 prefetched,
                 this::sample);
-        if (settings.sampleRows() == TextSettings.USUAL_SAMPLE) {
+        if (settings.hasDefaultSample()) {
             searchEmptyColumns();
         }
         return count == files.size() && unfinished.isEmpty();
@@ -98,7 +98,7 @@ final class FileSample {
                     file.charset(),
                     FileSet.shown(file.stored()) + " is in " + file.charset() + "; to override, set encoding");
         }
-        long mostBytes = settings.sampleRows() == TextSettings.USUAL_SAMPLE ? SAMPLED_BYTES : Long.MAX_VALUE;
+        long mostBytes = settings.hasDefaultSample() ? SAMPLED_BYTES : Long.MAX_VALUE;
         Sampler.Extent share =
                 new Sampler.Extent((settings.sampleRows() - rows) / filesLeft, (mostBytes - bytes) / filesLeft);
         filesLeft--;

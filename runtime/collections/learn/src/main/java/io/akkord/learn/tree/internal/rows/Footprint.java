@@ -5,6 +5,7 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.fitting.DatasetShards;
+import java.util.Optional;
 
 /**
  * Estimates the memory of a training, and so into how many shards its rows must be divided.
@@ -36,14 +37,14 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
     /**
      * Returns the number of shards. It is recorded, so that it stays the same whichever worker continues the training.
      *
-     * @param shardBytes the learner's setting, whose default leaves it to a worker's memory
+     * @param shardBytes the learner's setting; without it, a worker's memory decides
      * @param parts how many trees or rounds there are, each of which sees one shard
      */
-    public Task<Integer> shards(Dataset data, long shardBytes, int parts, String partsName) {
-        int asked = shardBytes == DatasetShards.USUAL_BYTES
-                ? 1
-                : (int) Math.min(data.count(), DatasetShards.needed(data.bytes(), shardBytes));
-        DatasetShards.requireParts(asked, shardBytes, parts, partsName);
+    public Task<Integer> shards(Dataset data, Optional<Long> shardBytes, int parts, String partsName) {
+        int asked = shardBytes
+                .map(bytes -> (int) Math.min(data.count(), DatasetShards.needed(data.bytes(), bytes)))
+                .orElse(1);
+        shardBytes.ifPresent(bytes -> DatasetShards.requireParts(asked, bytes, parts, partsName));
         return asked == 1 && bytes(1) <= SMALL_BYTES
                 ? Task.literal(1)
                 : Task.call(Footprint::chooseShards, this, asked, parts, partsName)
