@@ -41,7 +41,7 @@ final class FormerTrees {
                                 piles.get(i % piles.size()))
                         .checkpointed())
                 .toList();
-        return TreeModel.of(data, true, grown);
+        return model(data, true, grown);
     }
 
     static Task<Model> fit(Boosting boosting, Dataset data) {
@@ -68,11 +68,15 @@ final class FormerTrees {
             grown.add(Task.combine(Stretch::grow, Task.literal(next), pile, scores.get(i))
                     .checkpointed());
         }
-        return TreeModel.of(data, false, grown);
+        return model(data, false, grown);
     }
 
     private static int stretches(Boosting boosting, int piles, int treesOfARound) {
         int fewest = (int) DatasetShards.needed(boosting.rounds(), Math.max(1, boosting.stretch() / treesOfARound));
         return piles == 1 ? fewest : Math.max(fewest, Math.min(boosting.rounds(), LEAST_TURNS_OF_A_PILE * piles));
+    }
+
+    private static Task<Model> model(Dataset data, boolean isForest, List<Task<List<Tree>>> grown) {
+        return Task.combine(TreeModel::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.learn.tree;
 
-import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
@@ -55,10 +54,6 @@ public record TreeModel(
     /** Creates a model with the default objective and no learning curve. */
     public TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) {
         this(layout, target, isForest, trees, Optional.empty());
-    }
-
-    static Task<Model> of(Dataset data, boolean isForest, List<Task<List<Tree>>> grown) {
-        return Task.combine(TreeModel::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
     }
 
     /** Builds a model from groups of trees. This method is public only so that workers can call it. */

@@ -20,12 +20,7 @@ public record Batch(
         return isLast ? Long.MAX_VALUE : watermark;
     }
 
-    /** What a split has had so far: how many records, and the latest event time. */
-    public record Past(long records, long latest) {
-        public static final Past NONE = new Past(0, Progress.NO_TIME);
-    }
-
-    public record Slice(int source, Range range, Past past) {
+    public record Slice(int source, Range range, SplitHistory past) {
 
         long latest() {
             return past.latest();

@@ -1,7 +1,7 @@
 package io.akkord.stream.batch;
 
+import io.akkord.stream.internal.IncarnationIds;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * One incarnation of a stream, which lasts from a start or rewind until the next one.
@@ -14,13 +14,7 @@ import java.util.UUID;
 public record Incarnation(String mark, String shape, long since, Map<String, Long> firstNew) {
 
     public static Incarnation first(String shape) {
-        return new Incarnation(newMark(), shape, Progress.NO_TIME, Map.of());
-    }
-
-    /** These sort by time, and so do the files of a sink. */
-    public static String newMark() {
-        return Long.toString(System.currentTimeMillis(), Character.MAX_RADIX)
-                + UUID.randomUUID().toString().substring(0, 4);
+        return new Incarnation(IncarnationIds.next(), shape, Progress.NO_TIME, Map.of());
     }
 
     public long firstNew(Batch.Slice slice) {

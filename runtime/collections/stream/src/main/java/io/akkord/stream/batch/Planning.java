@@ -35,7 +35,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
                     slices.add(new Batch.Slice(
                             source,
                             range,
-                            split == null ? Batch.Past.NONE : split.last().past()));
+                            split == null ? SplitHistory.NONE : split.last().past()));
                 }
             }
             known.values().stream()

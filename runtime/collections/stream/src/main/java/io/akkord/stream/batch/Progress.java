@@ -54,7 +54,7 @@ public record Progress(
     }
 
     /** What a reader has seen: how many records, and what each split has had with them. */
-    public record Seen(long records, Map<String, Batch.Past> splits) {}
+    public record Seen(long records, Map<String, SplitHistory> splits) {}
 
     public static Progress origin(Incarnation life, long millis) {
         return new Progress(life, 0, millis, 0, NO_TIME, NO_TIME, NO_TIME, Map.of());
@@ -117,7 +117,7 @@ public record Progress(
         }
 
         private static Map<String, Split> splitsAfter(Progress before, Batch batch, List<Seen> seen) {
-            Map<String, Batch.Past> read = new HashMap<>();
+            Map<String, SplitHistory> read = new HashMap<>();
             seen.forEach(each -> read.putAll(each.splits()));
             Map<String, Split> splits = new TreeMap<>(before.splits);
             for (Batch.Slice slice : batch.slices()) {

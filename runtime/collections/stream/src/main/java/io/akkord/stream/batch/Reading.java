@@ -41,7 +41,7 @@ public record Reading(Head.Read head, int number, Rules rules, Incarnation life,
                         && slice.range().to() > slice.range().from())
                 .toList();
         Reader reader = new Reader(batch, new RecordPipeline(outlet, tables));
-        Map<String, Batch.Past> splits = new TreeMap<>();
+        Map<String, SplitHistory> splits = new TreeMap<>();
         for (int at = lane; at < slices.size(); at += rules.lanes()) {
             try {
                 splits.put(slices.get(at).key(), reader.read(slices.get(at)));
@@ -65,7 +65,7 @@ public record Reading(Head.Read head, int number, Rules rules, Incarnation life,
             this.passage = passage;
         }
 
-        Batch.Past read(Batch.Slice slice) throws Exception {
+        SplitHistory read(Batch.Slice slice) throws Exception {
             long before = records;
             latest = slice.latest();
             long firstNew = life.firstNew(slice);
@@ -85,7 +85,7 @@ public record Reading(Head.Read head, int number, Rules rules, Incarnation life,
                     }
                 }
             });
-            return new Batch.Past(slice.past().records() + records - before, latest);
+            return new SplitHistory(slice.past().records() + records - before, latest);
         }
 
         RecordPipeline.Origin origin(String split, long offset, byte @Nullable [] bytes) {

@@ -14,7 +14,7 @@ public record RewindPoints(List<Mark> marks) {
     private static final long CLOSEST_MILLIS = 10_000;
 
     /** @param past of the records before the offset */
-    public record Mark(long offset, Batch.Past past) {
+    public record Mark(long offset, SplitHistory past) {
 
         long latest() {
             return past.latest();

@@ -4,6 +4,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Session;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.IncarnationIds;
 import io.akkord.stream.value.StreamException;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +39,7 @@ public record Rewinding(List<Source> sources, long time, long reachMillis) imple
             splits.put(last.key(), isNeeded(split) ? back(split) : split);
         }
         return new Progress(
-                new Incarnation(Incarnation.newMark(), now.life().shape(), time, firstNew),
+                new Incarnation(IncarnationIds.next(), now.life().shape(), time, firstNew),
                 0,
                 Session.current().now().toEpochMilli(),
                 0,
@@ -50,7 +51,7 @@ public record Rewinding(List<Source> sources, long time, long reachMillis) imple
 
     /** Also one of which no record could be read: the code may be mended. */
     private boolean isNeeded(Progress.Split split) {
-        Batch.Past past = split.last().past();
+        SplitHistory past = split.last().past();
         return past.latest() >= time - reachMillis
                 || (past.latest() == Progress.NO_TIME && past.records() > 0 && split.missingMillis() == 0);
     }

@@ -5,20 +5,16 @@ import io.akkord.api.Portable;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.state.DeclaredTypes;
-import io.akkord.stream.keyed.Operator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Where the records of a branch come from. */
-public sealed interface Head {
+public interface Head {
 
     /** @param time of a record; without it, the time at which its batch was planned */
     record Read(Source source, Decoders.Decoder decoder, Optional<Portable<Operation1<Object, Instant>>> time)
             implements Head {}
-
-    /** A keyed operator of a stream of cluster version 2. */
-    record Keyed(List<Input> inputs, Operator operator) implements Head {}
 
     /** @param name the user's name for the operator's state, or the empty string */
     record Operate(List<Input> inputs, KeyedOperator operator, String name, DeclaredTypes declared) implements Head {}

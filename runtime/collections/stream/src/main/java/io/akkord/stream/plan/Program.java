@@ -33,16 +33,33 @@ public record Program(List<Branch> branches, Sink<Object> sink, Rules rules) {
 
     /** For people. Offsets and state fit all programs that say the same. */
     public String shape() {
-        boolean hasState = heads().anyMatch(Head.Keyed.class::isInstance);
-        return branches.stream().map(Branch::shape).collect(Collectors.joining(", "))
+        boolean hasState = heads().anyMatch(KeyedHead.class::isInstance);
+        return branches.stream().map(Program::shapeOf).collect(Collectors.joining(", "))
                 + (hasState ? " in " + rules.lanes() + " lanes" : "");
     }
 
     private Stream<Operator> operators() {
-        return heads().flatMap(head -> head instanceof Head.Keyed keyed ? Stream.of(keyed.operator()) : Stream.empty());
+        return heads().flatMap(head -> head instanceof KeyedHead keyed ? Stream.of(keyed.operator()) : Stream.empty());
     }
 
     private Stream<Head> heads() {
-        return branches.stream().flatMap(Branch::heads);
+        return branches.stream().flatMap(Program::headsOf);
+    }
+
+    /** Returns the heads that feed a branch, depth first and from left to right, and then its own. */
+    private static Stream<Head> headsOf(Branch branch) {
+        Stream<Head> before = branch.head() instanceof KeyedHead keyed
+                ? keyed.inputs().stream().flatMap(input -> headsOf(input.branch()))
+                : Stream.empty();
+        return Stream.concat(before, Stream.of(branch.head()));
+    }
+
+    private static String shapeOf(Branch branch) {
+        if (branch.head() instanceof KeyedHead keyed) {
+            return keyed.inputs().stream()
+                    .map(input -> shapeOf(input.branch()))
+                    .collect(Collectors.joining(", ", keyed.operator().shape() + " of (", ")"));
+        }
+        return ((Head.Read) branch.head()).source().name();
     }
 }

@@ -2,8 +2,8 @@ package io.akkord.stream.plan;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
+import io.akkord.api.TaskCodec;
 import io.akkord.bag.value.Pair;
-import io.akkord.stream.keyed.Cell;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,7 +57,8 @@ public sealed interface Step {
             Operation1<Object, Object> key = function.get();
             Map<?, ?> rows = Objects.requireNonNull(tables.get(table));
             return record -> next.accept(new Pair<>(
-                    record, Optional.ofNullable(rows.get(key.apply(record))).map(Cell::own)));
+                    record, Optional.ofNullable(rows.get(key.apply(record))).map(row -> TaskCodec.current()
+                            .copy(row))));
         }
     }
 }

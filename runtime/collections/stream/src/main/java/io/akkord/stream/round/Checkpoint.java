@@ -1,6 +1,6 @@
 package io.akkord.stream.round;
 
-import io.akkord.stream.batch.Incarnation;
+import io.akkord.stream.internal.IncarnationIds;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Stage;
@@ -41,7 +41,7 @@ public record Checkpoint(
     public record Life(String mark, long since, StateFolder folder, List<StateFolder> retired) {
 
         static Life begin(String stream, long since, List<StateFolder> retired) {
-            return new Life(Incarnation.newMark(), since, StateFolder.create(stream), retired);
+            return new Life(IncarnationIds.next(), since, StateFolder.create(stream), retired);
         }
 
         List<StateFolder> folders() {

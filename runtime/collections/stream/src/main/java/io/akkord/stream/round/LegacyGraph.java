@@ -17,6 +17,7 @@ import io.akkord.stream.batch.Writing;
 import io.akkord.stream.keyed.KeyedState;
 import io.akkord.stream.plan.Branch;
 import io.akkord.stream.plan.Head;
+import io.akkord.stream.plan.KeyedHead;
 import io.akkord.stream.plan.Program;
 import io.akkord.stream.plan.Rules;
 import java.time.Duration;
@@ -158,7 +159,7 @@ final class LegacyGraph {
                 rules.aside().isPresent(),
                 round.life().since());
         Stage stage;
-        if (branch.head() instanceof Head.Keyed keyed) {
+        if (branch.head() instanceof KeyedHead keyed) {
             List<Stage> inputs = keyed.inputs().stream()
                     .map(input -> stage(
                             input.branch(),

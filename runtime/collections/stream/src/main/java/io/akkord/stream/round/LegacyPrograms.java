@@ -19,6 +19,7 @@ import io.akkord.stream.keyed.Windowing;
 import io.akkord.stream.plan.Branch;
 import io.akkord.stream.plan.Decoders;
 import io.akkord.stream.plan.Head;
+import io.akkord.stream.plan.KeyedHead;
 import io.akkord.stream.plan.Program;
 import io.akkord.stream.plan.Rules;
 import io.akkord.stream.value.StreamException;
@@ -81,7 +82,7 @@ final class LegacyPrograms {
     }
 
     private static Head upgrade(Head head) {
-        return head instanceof Head.Keyed keyed
+        return head instanceof KeyedHead keyed
                 ? new Head.Operate(
                         translate(keyed.inputs(), LegacyPrograms::upgrade),
                         upgrade(keyed.operator()),
@@ -106,7 +107,7 @@ final class LegacyPrograms {
 
     private static Head downgrade(Head head, boolean acceptsLosses) {
         if (head instanceof Head.Operate keyed) {
-            return new Head.Keyed(
+            return new KeyedHead(
                     translate(keyed.inputs(), input -> downgrade(input, acceptsLosses)), downgrade(keyed.operator()));
         }
         Head.Read read = (Head.Read) head;

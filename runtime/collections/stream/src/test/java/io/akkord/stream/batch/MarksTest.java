@@ -10,9 +10,9 @@ class MarksTest {
     @Test
     void aYearNeedsFewMarksAndNoneIsMuchFurtherBackThanItHasToBe() {
         long seconds = Duration.ofDays(365).toSeconds();
-        RewindPoints marks = RewindPoints.NONE.with(new RewindPoints.Mark(0, Batch.Past.NONE));
+        RewindPoints marks = RewindPoints.NONE.with(new RewindPoints.Mark(0, SplitHistory.NONE));
         for (long second = 1; second <= seconds; second += 60) {
-            marks = marks.with(new RewindPoints.Mark(second, new Batch.Past(second, second * 1_000)));
+            marks = marks.with(new RewindPoints.Mark(second, new SplitHistory(second, second * 1_000)));
         }
 
         assertThat(marks.marks()).hasSizeLessThan(64);

@@ -21,7 +21,7 @@ class ProgressTest {
                 .map(read -> new Batch.Slice(
                         0,
                         new Range(read.split(), 0, read.records(), read.records() + read.lag(), ""),
-                        new Batch.Past(0, read.latest())))
+                        new SplitHistory(0, read.latest())))
                 .toList();
         progress = new Progress.Advance(10, IDLE)
                 .apply(

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
  */
 public record BoostingLoss(Kind kind, int classes, double quantile) {
 
+    /** A few rows that the model is sure of and wrong about would get a Newton step without bounds. */
+    public static final String BOUNDED_STEPS = " max_delta_step=10";
+
     private static final int QUANTILE_SAMPLE = 200_000;
 
     /** Each has LightGBM's name for its objective. */
@@ -48,7 +51,7 @@ public record BoostingLoss(Kind kind, int classes, double quantile) {
 
     String parameters() {
         return " objective=" + kind.objective + " num_class=" + outputs()
-                + (kind == Kind.QUANTILE ? " alpha=" + quantile : "") + (classes > 0 ? Stretch.BOUNDED_STEPS : "");
+                + (kind == Kind.QUANTILE ? " alpha=" + quantile : "") + (classes > 0 ? BOUNDED_STEPS : "");
     }
 
     /** Says whether LightGBM gets scaled residuals as labels, which keeps their precision in its 32 bits. */

@@ -10,9 +10,6 @@ import java.util.stream.IntStream;
 /** Some rounds of boosting on one shard, for trainings that the last release began. They continue from the scores of all earlier trees. */
 public record Stretch(Growth growth, double rate, int rounds, long seed) {
 
-    /** A few rows that the model is sure of and wrong about would get a Newton step without bounds. */
-    static final String BOUNDED_STEPS = " max_delta_step=10";
-
     /** For workers: the round before the first, whose trees are one leaf each. */
     public static List<Tree> prior(Examples pile) {
         if (pile.classes().isEmpty()) {
@@ -55,7 +52,7 @@ public record Stretch(Growth growth, double rate, int rounds, long seed) {
                     .toList();
         }
         return boost(
-                (classes == 2 ? "binary" : "multiclass num_class=" + classes) + BOUNDED_STEPS,
+                (classes == 2 ? "binary" : "multiclass num_class=" + classes) + BoostingLoss.BOUNDED_STEPS,
                 pile,
                 pile.labels(),
                 scores);

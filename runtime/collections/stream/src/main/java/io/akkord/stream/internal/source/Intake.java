@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.Batch;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.Collection;
 import java.util.List;
@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  * @param pasts by the rank of their split
  * @param watermarks by the id of their source. A single reader leaves it empty
  */
-public record Intake(long records, Map<Integer, Batch.Past> pasts, Map<Integer, Watermark> watermarks) {
+public record Intake(long records, Map<Integer, SplitHistory> pasts, Map<Integer, Watermark> watermarks) {
 
     public static final Intake NOTHING = new Intake(0, Map.of(), Map.of());
 
     static Intake sum(List<Intake> readers, Map<Integer, Watermark> watermarks) {
-        Map<Integer, Batch.Past> pasts = new TreeMap<>();
+        Map<Integer, SplitHistory> pasts = new TreeMap<>();
         readers.forEach(reader -> pasts.putAll(reader.pasts));
         return new Intake(readers.stream().mapToLong(Intake::records).sum(), pasts, watermarks);
     }

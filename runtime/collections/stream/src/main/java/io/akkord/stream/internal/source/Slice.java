@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.Batch;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.internal.time.Position;
 
@@ -11,7 +11,7 @@ import io.akkord.stream.internal.time.Position;
  * @param rank see {@link Position}
  * @param firstNew the first offset that was not read before the last rewind
  */
-public record Slice(Range range, Batch.Past past, int rank, Activity activity, long firstNew) {
+public record Slice(Range range, SplitHistory past, int rank, Activity activity, long firstNew) {
 
     /** What the source has reported about the split. */
     public enum Activity {
@@ -24,7 +24,7 @@ public record Slice(Range range, Batch.Past past, int rank, Activity activity, l
         return range.to() > range.from();
     }
 
-    Slice withPast(Batch.Past other) {
+    Slice withPast(SplitHistory other) {
         return new Slice(range, other, rank, activity, firstNew);
     }
 }

@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.source;
 
 import io.akkord.api.Operation1;
-import io.akkord.stream.batch.Batch;
 import io.akkord.stream.batch.RewindPoints;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.time.Watermark;
@@ -42,7 +42,7 @@ public record SourceRewind(Map<Integer, SourceUse> sources, long time) implement
 
     /** A split of which no record could be decoded is needed too, because the code may have been corrected. */
     private boolean isNeeded(SplitState split) {
-        Batch.Past past = split.last().past();
+        SplitHistory past = split.last().past();
         return past.latest() >= time
                 || (past.latest() == Watermark.NO_TIME && past.records() > 0 && !split.isMissing());
     }

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.Batch;
 import io.akkord.stream.batch.RewindPoints;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +45,7 @@ public record SourceState(
     }
 
     /** @param read the past of each split that the batch has read, by the split's rank */
-    SourceState after(SourcePlan plan, Map<Integer, Batch.Past> read, long now) {
+    SourceState after(SourcePlan plan, Map<Integer, SplitHistory> read, long now) {
         if (!isChangedBy(plan, now)) {
             return this;
         }

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.Batch;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.DataLoss;
@@ -62,7 +62,7 @@ public final class SourceSurvey implements Source.Survey {
             SplitState split = known.splits().get(range.split());
             Slice.Activity activity = activities.getOrDefault(range.split(), Slice.Activity.UNKNOWN);
             if (split == null) {
-                slices.add(new Slice(range, Batch.Past.NONE, ranks.getAndIncrement(), activity, Long.MIN_VALUE));
+                slices.add(new Slice(range, SplitHistory.NONE, ranks.getAndIncrement(), activity, Long.MIN_VALUE));
             } else if (split.isMissing()
                     || activity != split.last().activity()
                     || isNews(range, split.last().range())) {

@@ -4,7 +4,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation3;
 import io.akkord.api.Parts;
 import io.akkord.api.Portable;
-import io.akkord.stream.batch.Batch;
+import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.internal.DataLoss;
@@ -49,10 +49,10 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
             return Router.nothing(routing, Intake.NOTHING);
         }
         Reader reader = new Reader(plan, own.floor(), tables);
-        Map<Integer, Batch.Past> pasts = new TreeMap<>();
+        Map<Integer, SplitHistory> pasts = new TreeMap<>();
         long records = 0;
         for (Slice slice : share) {
-            Batch.Past past = reader.read(slice);
+            SplitHistory past = reader.read(slice);
             pasts.put(slice.rank(), past);
             records += past.records() - slice.past().records();
         }
@@ -74,14 +74,14 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
             this.router = new Router(routing, tables, drops, true);
         }
 
-        Batch.Past read(Slice slice) throws Exception {
+        SplitHistory read(Slice slice) throws Exception {
             SplitReader split = new SplitReader(this, slice);
             try {
                 head.source().read(slice.range(), split);
             } catch (IOException e) {
                 throw StreamLog.outage(head.source().name(), e);
             }
-            return new Batch.Past(split.records, split.latest);
+            return new SplitHistory(split.records, split.latest);
         }
 
         /** One record from a clock that has jumped ahead would make all that follow late. */
