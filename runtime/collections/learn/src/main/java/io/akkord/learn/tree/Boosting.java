@@ -11,6 +11,7 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.fitting.UnsetOption;
+import io.akkord.learn.internal.compat.FormerTrees;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;

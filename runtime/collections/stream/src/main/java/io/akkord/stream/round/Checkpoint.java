@@ -49,7 +49,7 @@ public record Checkpoint(
         }
     }
 
-    static Checkpoint empty(Life life, Layout layout, Receipt receipt) {
+    public static Checkpoint empty(Life life, Layout layout, Receipt receipt) {
         return new Checkpoint(life, layout, 0, Map.of(), Map.of(), receipt);
     }
 

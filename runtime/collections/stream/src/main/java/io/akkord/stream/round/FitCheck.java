@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that a program can continue a stream's state and sinks. It remembers its verdicts, because a takeover asks several times. */
-final class FitCheck {
+public final class FitCheck {
 
     /** Compares a stored schema with the running code, and returns the schema that this code has. */
     record Compare(KeyedOperator operator) implements Operation1<StateSchema, StateSchema> {
@@ -87,7 +87,7 @@ final class FitCheck {
         }
     }
 
-    static StreamException unfit(Stage.Keyed stage, Exception cause) {
+    public static StreamException unfit(Stage.Keyed stage, Exception cause) {
         return new StreamException(
                 "the state of its operator \"" + stage.operator().shape() + "\" does not fit this program: "
                         + cause.getMessage()

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The tasks of a round at one moment, and the results of those that had completed. */
-record RecordedRound(GraphHandle<Map<String, Object>> handle, Map<String, TaskStatus.State> tasks) {
+public record RecordedRound(GraphHandle<Map<String, Object>> handle, Map<String, TaskStatus.State> tasks) {
 
     static RecordedRound of(Session session, GraphStatus round) {
         GraphHandle<Map<String, Object>> handle = session.attach(round.id());

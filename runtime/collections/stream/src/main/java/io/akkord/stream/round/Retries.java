@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 
 /** How often the tasks of a stream are tried. */
-final class Retries {
+public final class Retries {
 
     /** These tries last for hours. The stream then fails with the cause, and can be resumed. */
-    static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000);
+    public static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000);
 
-    static final RetryPolicy OUTSIDE = PATIENTLY.on(IOException.class).except(AccessDeniedException.class);
+    public static final RetryPolicy OUTSIDE = PATIENTLY.on(IOException.class).except(AccessDeniedException.class);
 
     private Retries() {}
 }

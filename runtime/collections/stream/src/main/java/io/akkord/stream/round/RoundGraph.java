@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the graph of a round. Its outputs are what the next round starts from, and the stream's figures. */
-record RoundGraph(Series series, long number, Job job) {
+public record RoundGraph(Series series, long number, Job job) {
 
     /** The first round of a program that takes the stream over. It records where it starts. */
     Graph first(Recovery origin, Cadence cadence) {
@@ -54,7 +54,7 @@ record RoundGraph(Series series, long number, Job job) {
     }
 
     /** A round after which the stream starts as if a program had just taken it over. */
-    Graph preparing(Task<Checkpoint> checkpoint, Task<Offsets> offsets, RoundStart start) {
+    public Graph preparing(Task<Checkpoint> checkpoint, Task<Offsets> offsets, RoundStart start) {
         return graph(
                 checkpoint.map(Checkpoint::restarted),
                 offsets.map(Offsets::resumed),

@@ -40,11 +40,11 @@ public record Series(Session session, String stream, boolean isInTask) {
         return new Series(session, stream, false);
     }
 
-    static Series inTask(String stream) {
+    public static Series inTask(String stream) {
         return new Series(RuntimeSession.of(Session.current()).unrecorded(), stream, true);
     }
 
-    static GraphId id(String stream, long number) {
+    public static GraphId id(String stream, long number) {
         return new GraphId(StandingGraphs.ofStream(stream) + String.format(Locale.ROOT, "%010d", number));
     }
 
@@ -58,7 +58,7 @@ public record Series(Session session, String stream, boolean isInTask) {
         return StandingGraphs.rounds(session, stream);
     }
 
-    long lastCompleted(List<GraphStatus> rounds) {
+    public long lastCompleted(List<GraphStatus> rounds) {
         return rounds.stream()
                 .filter(round -> round.state() == GraphStatus.State.COMPLETED)
                 .mapToLong(this::numberOf)
@@ -66,7 +66,7 @@ public record Series(Session session, String stream, boolean isInTask) {
                 .orElse(0);
     }
 
-    long next(List<GraphStatus> rounds) {
+    public long next(List<GraphStatus> rounds) {
         return rounds.stream().mapToLong(this::numberOf).max().orElse(0) + 1;
     }
 
@@ -89,7 +89,7 @@ public record Series(Session session, String stream, boolean isInTask) {
      * The rounds from the last completed one on. It stops before an open round that has no workers, because reading a result would
      * resume what an ended program has left behind.
      */
-    List<RecordedRound> recent(List<GraphStatus> rounds) {
+    public List<RecordedRound> recent(List<GraphStatus> rounds) {
         long base = lastCompleted(rounds);
         return rounds.stream()
                 .filter(round -> numberOf(round) >= base)
@@ -99,7 +99,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** @param needsSuccessor whether the last completed round has submitted another one */
-    void requireNoGap(List<GraphStatus> rounds, boolean needsSuccessor) {
+    public void requireNoGap(List<GraphStatus> rounds, boolean needsSuccessor) {
         long base = lastCompleted(rounds);
         long later = rounds.stream().filter(round -> numberOf(round) > base).count();
         if (later < next(rounds) - 1 - base || (later == 0 && needsSuccessor)) {
@@ -167,7 +167,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** Deletes the rounds before the last completed one. */
-    void prune() {
+    public void prune() {
         List<GraphStatus> rounds = rounds();
         long base = lastCompleted(rounds);
         rounds.stream()
@@ -176,7 +176,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** Returns whether there were any. */
-    boolean cancelOpen(List<GraphStatus> rounds, String reason) {
+    public boolean cancelOpen(List<GraphStatus> rounds, String reason) {
         List<GraphStatus> open =
                 rounds.stream().filter(round -> !round.state().isFinal()).toList();
         open.forEach(round -> Results.await(session.attach(round.id()).cancel(reason)));
@@ -184,7 +184,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** Returns false if somebody else has taken the number. */
-    boolean claim(long number, Graph graph) {
+    public boolean claim(long number, Graph graph) {
         try {
             Results.await(session.submit(
                             graph,
@@ -202,7 +202,7 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** Pauses the stream and submits a round, whatever the others have recorded. It returns the id of that round. */
-    GraphId replace(LongFunction<Graph> ofNumber) {
+    public GraphId replace(LongFunction<Graph> ofNumber) {
         long number;
         do {
             pause();
@@ -236,7 +236,7 @@ public record Series(Session session, String stream, boolean isInTask) {
         }
     }
 
-    <A, R> R onWorker(Operation1<A, R> operation, A argument) {
+    public <A, R> R onWorker(Operation1<A, R> operation, A argument) {
         return onWorkers(operation, List.of(argument)).get(0);
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.stream.round;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.stream.internal.compat.LegacyStream;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Pipeline;

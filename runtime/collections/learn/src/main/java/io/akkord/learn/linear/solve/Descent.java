@@ -45,7 +45,7 @@ public record Descent(Goal goal, double[] point, Slope slope, double[] move, Cur
                 0);
     }
 
-    boolean hasArrived() {
+    public boolean hasArrived() {
         return done > 0 && slope.steepest() <= goal.tolerance;
     }
 

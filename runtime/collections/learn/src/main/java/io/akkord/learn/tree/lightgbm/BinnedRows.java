@@ -15,7 +15,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /** A dataset of LightGBM, which holds about one byte for each value, outside the heap. Closing it frees that memory. */
-final class BinnedRows implements AutoCloseable {
+public final class BinnedRows implements AutoCloseable {
 
     private static final int FLOAT32 = 0;
     private static final int FLOAT64 = 1;
@@ -43,7 +43,7 @@ final class BinnedRows implements AutoCloseable {
     }
 
     /** Bins one shard as the former learners do. */
-    static BinnedRows ofShard(Rows rows, String given, long seed) {
+    public static BinnedRows ofShard(Rows rows, String given, long seed) {
         String parameters = FORMER + given + seedParameter(seed);
         PointerByReference out = new PointerByReference();
         NativeLibrary.call(
@@ -172,7 +172,7 @@ final class BinnedRows implements AutoCloseable {
     }
 
     /** Gives each row its {@code label} or {@code weight}, in multiples of a unit. */
-    void set(String field, double[] values, double unit) {
+    public void set(String field, double[] values, double unit) {
         float[] floats = new float[values.length];
         for (int row = 0; row < floats.length; row++) {
             floats[row] = (float) (values[row] / unit);
@@ -181,7 +181,7 @@ final class BinnedRows implements AutoCloseable {
     }
 
     /** Sets the scores that boosting continues from, first those of all rows for the first output. */
-    void startAt(double[] scores) {
+    public void startAt(double[] scores) {
         NativeLibrary.call(1, "DatasetSetField", handle, "init_score", scores, scores.length, FLOAT64);
     }
 

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** LightGBM at work on binned rows, which must stay open as long as it does. Closing it frees its native memory. */
-final class Booster implements AutoCloseable {
+public final class Booster implements AutoCloseable {
 
     private final Pointer handle;
     private final int width;
     private final int threads;
 
-    Booster(BinnedRows rows, int threads) {
+    public Booster(BinnedRows rows, int threads) {
         this.width = rows.width;
         this.threads = threads;
         PointerByReference out = new PointerByReference();
@@ -26,7 +26,7 @@ final class Booster implements AutoCloseable {
     }
 
     /** Grows the trees of a round by the objective, and returns false if none could split. */
-    boolean round() {
+    public boolean round() {
         Interrupts.check();
         int[] finished = new int[1];
         NativeLibrary.call(threads, "BoosterUpdateOneIter", handle, finished);
@@ -41,7 +41,7 @@ final class Booster implements AutoCloseable {
     }
 
     /** Grows a tree that fits these labels by least squares, whatever was grown before. The objective must be {@code none}. */
-    Tree fit(double[] labels, double[] weights) {
+    public Tree fit(double[] labels, double[] weights) {
         Interrupts.check();
         float[] gradients = new float[labels.length];
         float[] hessians = new float[labels.length];
@@ -57,7 +57,7 @@ final class Booster implements AutoCloseable {
     }
 
     /** Returns the trees from this round on; the first round is 0. */
-    List<Tree> treesFrom(int round) {
+    public List<Tree> treesFrom(int round) {
         long[] length = {1 << 20};
         byte[] text;
         do {

@@ -46,7 +46,7 @@ public record Growth(int depth, int leaves, int leafRows, OptionalDouble feature
     }
 
     /** All but the rows of a leaf. LightGBM sets memory aside for each leaf that it may grow, so it is told no more than can be. */
-    String parameters(int rows) {
+    public String parameters(int rows) {
         int possible = (int) Math.max(2, Math.min(Math.min(leaves, rows), Math.pow(2, depth)));
         return "max_depth=" + depth + " num_leaves=" + possible + " feature_fraction_bynode="
                 + featureShare.orElseThrow();

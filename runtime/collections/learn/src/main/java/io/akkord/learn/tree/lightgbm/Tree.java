@@ -44,7 +44,7 @@ public record Tree(
     /** LightGBM takes a number up to this size for 0. */
     static final double ZERO = 1e-35f;
 
-    Tree(
+    public Tree(
             int[] features,
             double[] thresholds,
             byte[] decisions,
@@ -71,7 +71,7 @@ public record Tree(
                 shares);
     }
 
-    static Tree leaf(double value, int rows) {
+    public static Tree leaf(double value, int rows) {
         Tree leaf = allocate(0, Optional.empty());
         leaf.values[0] = value;
         leaf.rows[0] = rows;
@@ -87,7 +87,7 @@ public record Tree(
         return features.length;
     }
 
-    int root() {
+    public int root() {
         return splits() == 0 ? ~0 : 0;
     }
 
@@ -97,7 +97,7 @@ public record Tree(
     }
 
     /** It decides as LightGBM does, which takes a missing value for 0 unless the split has a side for it. */
-    boolean goesLeft(int split, double number) {
+    public boolean goesLeft(int split, double number) {
         if (isPlain(split) && !Double.isNaN(number)) {
             return number <= thresholds[split];
         }
@@ -193,7 +193,7 @@ public record Tree(
     }
 
     /** For labels that are so many times as large, whose loss is squared. */
-    Tree times(double factor) {
+    public Tree times(double factor) {
         return new Tree(
                 features,
                 thresholds,

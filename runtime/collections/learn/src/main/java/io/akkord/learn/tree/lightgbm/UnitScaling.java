@@ -8,12 +8,12 @@ import java.util.stream.IntStream;
  * Scales labels and weights to values near 1, because LightGBM takes them as floats and has fixed bounds for what is
  * too small.
  */
-final class UnitScaling {
+public final class UnitScaling {
 
     private UnitScaling() {}
 
     /** With a mean of 1. */
-    static double[] weights(Examples pile) {
+    public static double[] weights(Examples pile) {
         double mean = DoubleStream.of(pile.weights()).average().orElse(1);
         return IntStream.range(0, pile.count())
                 .mapToDouble(row -> pile.weight(row) / mean)
@@ -21,12 +21,12 @@ final class UnitScaling {
     }
 
     /** A power of two near their mean size; 1 if all are 0. */
-    static double unit(double[] values) {
+    public static double unit(double[] values) {
         double size = DoubleStream.of(values).map(Math::abs).average().orElse(0);
         return size == 0 ? 1 : Math.scalb(1.0, Math.getExponent(size));
     }
 
-    static double meanLabel(Examples pile) {
+    public static double meanLabel(Examples pile) {
         double[] weights = weights(pile);
         return IntStream.range(0, pile.count())
                         .mapToDouble(row -> weights[row] * pile.labels()[row])

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.Collection;
 import java.util.List;

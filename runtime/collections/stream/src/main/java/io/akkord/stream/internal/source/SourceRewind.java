@@ -1,8 +1,6 @@
 package io.akkord.stream.internal.source;
 
 import io.akkord.api.Operation1;
-import io.akkord.stream.batch.RewindPoints;
-import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.time.Watermark;

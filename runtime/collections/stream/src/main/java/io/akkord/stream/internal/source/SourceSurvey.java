@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.SplitHistory;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.DataLoss;

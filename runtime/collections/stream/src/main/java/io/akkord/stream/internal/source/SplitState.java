@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.stream.batch.RewindPoints;
 import java.time.Duration;
 
 /**

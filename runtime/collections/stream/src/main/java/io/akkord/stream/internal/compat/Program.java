@@ -1,0 +1,67 @@
+package io.akkord.stream.internal.compat;
+
+import io.akkord.stream.connect.Sink;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.plan.Branch;
+import io.akkord.stream.plan.Head;
+import io.akkord.stream.plan.Rules;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All that a stream does. */
+public record Program(List<Branch> branches, Sink<Object> sink, Rules rules) {
+
+    /** Their places in this list name them. */
+    public List<Source> sources() {
+        return heads().flatMap(head -> head instanceof Head.Read read ? Stream.of(read.source()) : Stream.empty())
+                .toList();
+    }
+
+    /** Whether each record says its time itself, and so has the same when it is read again. */
+    public boolean hasEventTimes() {
+        return heads().noneMatch(
+                        head -> head instanceof Head.Read read && read.time().isEmpty());
+    }
+
+    public boolean refusesLate() {
+        return operators().anyMatch(Operator::refusesLate);
+    }
+
+    /** How long before a result its records can be, at most. */
+    public long reachMillis() {
+        return operators().mapToLong(Operator::reachMillis).sum();
+    }
+
+    /** For people. Offsets and state fit all programs that say the same. */
+    public String shape() {
+        boolean hasState = heads().anyMatch(KeyedHead.class::isInstance);
+        return branches.stream().map(Program::shapeOf).collect(Collectors.joining(", "))
+                + (hasState ? " in " + rules.lanes() + " lanes" : "");
+    }
+
+    private Stream<Operator> operators() {
+        return heads().flatMap(head -> head instanceof KeyedHead keyed ? Stream.of(keyed.operator()) : Stream.empty());
+    }
+
+    private Stream<Head> heads() {
+        return branches.stream().flatMap(Program::headsOf);
+    }
+
+    /** Returns the heads that feed a branch, depth first and from left to right, and then its own. */
+    private static Stream<Head> headsOf(Branch branch) {
+        Stream<Head> before = branch.head() instanceof KeyedHead keyed
+                ? keyed.inputs().stream().flatMap(input -> headsOf(input.branch()))
+                : Stream.empty();
+        return Stream.concat(before, Stream.of(branch.head()));
+    }
+
+    private static String shapeOf(Branch branch) {
+        if (branch.head() instanceof KeyedHead keyed) {
+            return keyed.inputs().stream()
+                    .map(input -> shapeOf(input.branch()))
+                    .collect(Collectors.joining(", ", keyed.operator().shape() + " of (", ")"));
+        }
+        return ((Head.Read) branch.head()).source().name();
+    }
+}
