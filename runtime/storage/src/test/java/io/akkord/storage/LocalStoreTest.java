@@ -119,7 +119,7 @@ class LocalStoreTest extends OutputContract {
     }
 
     @Test
-    void markersAreEmptyAndACommitOfAnEarlierReleaseCanBeRepeated() throws IOException {
+    void markersAreEmptyAndACommitOfRelease02CanBeRepeated() throws IOException {
         OutputFolder folder = OutputFolder.open(root + "/out", false);
         List<List<OutputFolder.Part>> parts = List.of(List.of(folder.write("a", of("x"))));
         List<StoredFile> files = OutputFolder.publish(folder, parts);

@@ -32,7 +32,7 @@ final class Packages {
                 .forEach(this::addUse);
     }
 
-    private static String usedPackage(Dependency use) {
+    static String usedPackage(Dependency use) {
         return use.getTargetClass().getBaseComponentType().getPackageName();
     }
 

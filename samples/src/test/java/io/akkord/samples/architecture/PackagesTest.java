@@ -1,7 +1,12 @@
 package io.akkord.samples.architecture;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,7 +23,8 @@ class PackagesTest {
 
     @BeforeAll
     static void read() {
-        packages = new Packages(RELEASED::contains);
+        // Old code builds on current code, so its one registry may close a cycle.
+        packages = new Packages(name -> RELEASED.contains(name) || isCompat(name));
     }
 
     @Test
@@ -36,5 +42,34 @@ class PackagesTest {
                 .as(
                         "packages in circles, each with the uses that lead back to it: move what closes one to where it belongs")
                 .isEmpty();
+    }
+
+    @Test
+    void aModuleHasAtMostOneCompatPackage() {
+        Map<String, Set<String>> byModule = Project.CLASSES.stream()
+                .filter(type -> isCompat(type.getPackageName()))
+                .collect(groupingBy(
+                        type -> Project.moduleOf(type).orElseThrow(), mapping(JavaClass::getPackageName, toSet())));
+        assertThat(byModule)
+                .isNotEmpty()
+                .allSatisfy((module, names) -> assertThat(names).as(module).hasSize(1));
+    }
+
+    @Test
+    void onlyOneClassUsesEachCompatPackage() {
+        Map<String, Set<String>> users = Project.CLASSES.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> isCompat(Packages.usedPackage(use)))
+                .filter(use -> !use.getOriginClass().getPackageName().equals(Packages.usedPackage(use)))
+                .collect(groupingBy(
+                        Packages::usedPackage,
+                        mapping(use -> use.getOriginClass().getName().replaceFirst("\\$.*", ""), toSet())));
+        assertThat(users).isNotEmpty().allSatisfy((name, classes) -> assertThat(classes)
+                .as("classes that use %s: go through the module's registry", name)
+                .hasSize(1));
+    }
+
+    private static boolean isCompat(String name) {
+        return name.startsWith("io.akkord.") && (name + ".").contains(".compat.");
     }
 }

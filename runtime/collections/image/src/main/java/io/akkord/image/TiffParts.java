@@ -59,7 +59,7 @@ public record TiffParts(String file, int width, int height, int channels) {
         String part = part(number);
         try {
             byte[] samples = FileNames.read(part);
-            // Graphs that began with an older release have the number in its place.
+            // Graphs that began with release 0.2 have the number in its place.
             if (checksum != checksum(samples) && checksum != number) {
                 throw new ImageException("the part " + part + " of the image " + file
                         + " is not what this graph wrote: something else writes the same image. Save it again");

@@ -206,7 +206,7 @@ class LargeImagesTest {
         assertThatThrownBy(() -> TiffParts.join(parts, written)).hasMessageContaining("is not what this graph wrote");
         assertThat(folder.resolve("scan.tif")).doesNotExist();
         assertThat(TiffParts.join(parts, List.of(0, 1)))
-                .as("a graph of an older release has numbers for sums")
+                .as("a graph of release 0.2 has numbers for sums")
                 .endsWith("scan.tif");
     }
 

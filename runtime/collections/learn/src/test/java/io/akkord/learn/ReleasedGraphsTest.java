@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A named training of the last release continues only if the same program still builds its graph, byte for byte. */
+/** A named training of release 0.2 continues only if the same program still builds its graph, byte for byte. */
 class ReleasedGraphsTest {
 
     private static final Layout LAYOUT = Layout.of(List.of("a", "b"), List.of("city"));

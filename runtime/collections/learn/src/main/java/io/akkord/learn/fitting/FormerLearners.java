@@ -3,19 +3,25 @@ package io.akkord.learn.fitting;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.internal.compat.FormerTrainings;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Keeps trainings of the last release on the algorithms that they began with. */
+/** Keeps trainings of releases 0.2 and 0.3 on the algorithms that they began with. */
 public final class FormerLearners {
 
     private static final System.Logger LOG = System.getLogger(FormerLearners.class.getName());
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private FormerLearners() {}
+
+    /** Returns the training that release 0.2 built. */
+    public static Task<Model> fit(Learner learner, Dataset data) {
+        return FormerTrainings.of(learner, data);
+    }
 
     /**
      * Returns a training that keeps the meaning of its options in the graphs of release 0.3.
@@ -38,7 +44,7 @@ public final class FormerLearners {
             if (REPORTED.add(learner)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        learner + " uses the less accurate algorithm of the last release if that release began"
+                        learner + " uses the less accurate algorithm of release 0.2 if that release began"
                                 + " the training, or if the version of the cluster had not been raised then");
             }
             return former.get();

@@ -9,15 +9,12 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.fitting.UnsetOption;
-import io.akkord.learn.internal.compat.Passes;
 import io.akkord.learn.linear.internal.LinearFit;
 import io.akkord.learn.linear.internal.LinearTraining;
 import io.akkord.learn.linear.internal.LogisticLoss;
 import io.akkord.learn.linear.solve.Descent;
-import io.akkord.learn.linear.solve.LogLoss;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.prepare.fitted.Moments;
 import java.util.List;
 import java.util.Optional;
 
@@ -129,7 +126,7 @@ public record LogisticRegression(
                 .checkpointed();
         model = FormerLearners.withStoredOptions(
                 model, this, new LogisticRegression(cost, tolerance, passes, pileBytes), data);
-        return model.before(ClusterFeature.REVISED_LEARNERS, () -> formerFit(data));
+        return model.before(ClusterFeature.REVISED_LEARNERS, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the solver's result. This method is public only so that workers can call it. */
@@ -137,19 +134,8 @@ public record LogisticRegression(
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), true);
     }
 
-    private Task<Model> formerFit(Dataset data) {
-        Task<Dataset> given = Task.literal(data);
-        Task<LogLoss> loss =
-                Task.combine(LogLoss::of, Task.literal(cost), Task.literal(data.counts()), Moments.ofAll(data));
-        Task<Descent> start = Task.combine(Descent::start, loss, Task.literal(tolerance), Task.literal(passes));
-        Task<Descent> end = DatasetShards.denseBytes(data) <= pileBytes
-                ? Task.combine(Descent::finish, start, data.whole())
-                : Task.flatMap(Passes::from, given, start);
-        return Task.combine(LogisticRegression::model, given, end).checkpointed();
-    }
-
     /**
-     * Builds the model of a training that uses the previous release's solver. This method is public only so that
+     * Builds the model of a training that uses the solver of release 0.2. This method is public only so that
      * workers can call it.
      */
     public static Model model(Dataset data, Descent end) {

@@ -8,7 +8,6 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Logits;
 import io.akkord.learn.fitting.Require;
-import io.akkord.learn.internal.compat.Planes;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.linear.internal.LinearFit;
 import io.akkord.learn.linear.internal.LinearTraining;
@@ -29,7 +28,7 @@ import java.util.stream.IntStream;
  * @param cost the inverse regularization strength
  * @param epsilon the largest regression error that is not penalized
  * @param pileBytes the shard size that {@link #withShardBytes} sets
- * @param seed a seed that only trainings started by the previous release use
+ * @param seed a seed that only trainings started by release 0.2 use
  * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
  *     that it is not set
  */
@@ -84,7 +83,7 @@ public record LinearSvm(
         return withShardBytes(bytes);
     }
 
-    /** Returns a copy with the given seed. The seed affects only trainings that the previous release started. */
+    /** Returns a copy with the given seed. The seed affects only trainings that release 0.2 started. */
     public LinearSvm withSeed(long value) {
         return new LinearSvm(cost, epsilon, pileBytes, value, explicitShardBytes);
     }
@@ -103,7 +102,7 @@ public record LinearSvm(
         Task<Model> model =
                 Task.combine(LinearSvm::modelOf, Task.literal(data), fit).checkpointed();
         model = FormerLearners.withStoredOptions(model, this, new LinearSvm(cost, epsilon, pileBytes, seed), data);
-        return data.isWeighted() ? model : FormerLearners.superseded(NAME, model, () -> formerFit(data));
+        return data.isWeighted() ? model : FormerLearners.superseded(NAME, model, () -> FormerLearners.fit(this, data));
     }
 
     private List<Task<RowLoss>> losses(Dataset data) {
@@ -122,18 +121,8 @@ public record LinearSvm(
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
 
-    private Task<Model> formerFit(Dataset data) {
-        int piles = DatasetShards.count(data, pileBytes);
-        // A pile stands for all of them: against the same penalty, its errors count so many times.
-        Task<Planes> planes = Task.literal(new Planes(cost * piles, epsilon));
-        List<Task<double[]>> fitted = data.dealt(piles, seed).stream()
-                .map(pile -> Task.combine(Planes::fit, planes, pile).checkpointed())
-                .toList();
-        return Task.combine(LinearSvm::mean, Task.literal(data), Task.gather(fitted));
-    }
-
     /**
-     * Averages the per-shard solutions of the previous release's algorithm. This method is public only so that workers
+     * Averages the per-shard solutions of the algorithm of release 0.2. This method is public only so that workers
      * can call it.
      */
     public static Model mean(Dataset data, List<double[]> planes) {

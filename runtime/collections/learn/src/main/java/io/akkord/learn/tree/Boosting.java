@@ -11,7 +11,6 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.fitting.UnsetOption;
-import io.akkord.learn.internal.compat.FormerTrees;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
@@ -365,7 +364,7 @@ public record Boosting(
                 model, this, new Boosting(rounds, rate, growth, stretch, pileBytes, seed, options), data);
         return options.isPresent()
                 ? model
-                : FormerLearners.superseded("boosting", model, () -> FormerTrees.fit(this, data));
+                : FormerLearners.superseded("boosting", model, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the completed rounds. This method is public only so that workers can call it. */

@@ -8,7 +8,6 @@ import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.fitting.UnsetOption;
-import io.akkord.learn.internal.compat.FormerTrees;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.OneHot;
@@ -183,7 +182,7 @@ public record Forest(
                 .shards(data, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), trees, "trees");
         Task<Model> model = Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
         model = FormerLearners.withStoredOptions(model, this, new Forest(trees, growth, pileBytes, seed, leaves), data);
-        return FormerLearners.superseded("a forest", model, () -> FormerTrees.fit(this, data));
+        return FormerLearners.superseded("a forest", model, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the completed trees. This method is public only so that workers can call it. */

@@ -48,7 +48,7 @@ final class StoredTypes {
         return IMPOSSIBLE.matcher(type).results().anyMatch(found -> found.group(1) != null);
     }
 
-    /** Earlier releases stored a HUGEINT as a DECIMAL(38,0), so the files of one table may differ. */
+    /** Release 0.2 stored a HUGEINT as a DECIMAL(38,0), so the files of one table may differ. */
     static boolean mayDiffer(String type) {
         return type.contains("HUGEINT");
     }

@@ -116,7 +116,7 @@ public record Input(
         return withPathConditions(List.of(selection.encoded()));
     }
 
-    /** The rows that the whole query needs of a database. Plans of earlier releases have none. */
+    /** The rows that the whole query needs of a database. Plans of release 0.2 have none. */
     public Optional<Selection> selection() {
         return pathConditions.stream()
                 .filter(any -> origin.pathColumns() == 0)

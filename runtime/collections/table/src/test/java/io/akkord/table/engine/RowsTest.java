@@ -38,7 +38,7 @@ class RowsTest {
     }
 
     @Test
-    void rowsOfEarlierReleasesAreReadTogetherWithNewOnes() throws Exception {
+    void rowsOfRelease02AreReadTogetherWithNewOnes() throws Exception {
         try (Workspace workspace = Workspace.open()) {
             List<Column> huge = List.of(new Column("a", "HUGEINT[]"));
             Rows decimal = Rows.of(workspace, "SELECT [7]", List.of(new Column("a", "DECIMAL(38,0)[]")));

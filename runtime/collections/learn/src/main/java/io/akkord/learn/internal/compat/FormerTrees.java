@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Builds the graphs of the last release, so that its unfinished trainings continue. They must not change in any task or argument. */
-public final class FormerTrees {
+/** Builds the graphs of release 0.2, so that its unfinished trainings continue. They must not change in any task or argument. */
+final class FormerTrees {
 
     private static final int TREES_A_GROUP = 10;
     private static final int LEAST_TURNS_OF_A_PILE = 3;
 
     private FormerTrees() {}
 
-    public static Task<Model> fit(Forest forest, Dataset data) {
+    static Task<Model> fit(Forest forest, Dataset data) {
         data.neededBy("a forest").numbers().labels();
         List<Task<Examples>> piles =
                 data.dealt(DatasetShards.count(data, forest.pileBytes(), forest.trees(), "trees"), forest.seed());
@@ -45,7 +45,7 @@ public final class FormerTrees {
         return model(data, true, grown);
     }
 
-    public static Task<Model> fit(Boosting boosting, Dataset data) {
+    static Task<Model> fit(Boosting boosting, Dataset data) {
         data.neededBy("boosting").numbers().labels();
         List<Task<Examples>> piles = data.dealt(
                 DatasetShards.count(data, boosting.pileBytes(), boosting.rounds(), "rounds"), boosting.seed());

@@ -14,7 +14,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Some trees of a forest on one shard, for trainings that the last release began.
+ * Some trees of a forest on one shard, for trainings that release 0.2 began.
  *
  * <p>LightGBM's own forests average Newton steps of log-odds, which are no probabilities and favour rare classes. So it only finds the
  * splits here, by least squares on a bootstrap sample, and {@link Leaves} gives each leaf the mean or the shares of classes of its rows.

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Some rounds of boosting on one shard, for trainings that the last release began. They continue from the scores of all earlier trees. */
+/** Some rounds of boosting on one shard, for trainings that release 0.2 began. They continue from the scores of all earlier trees. */
 public record Stretch(Growth growth, double rate, int rounds, long seed) {
 
     /** For workers: the round before the first, whose trees are one leaf each. */

@@ -29,7 +29,7 @@ public record WordCounts(Layout input, Feature text, List<String> words, @Added 
         words = Replacement.requireSorted(words);
     }
 
-    /** For workers, in graphs of the last release. */
+    /** For workers, in graphs of release 0.2. */
     public static Transform of(Dataset data, Feature text, int vocabulary, Frequencies seen) {
         return new WordCounts(data.layout(), text, requireAny(text, seen.mostFrequent(vocabulary)), Optional.empty());
     }

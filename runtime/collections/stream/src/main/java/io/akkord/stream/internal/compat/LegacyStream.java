@@ -85,7 +85,7 @@ public record LegacyStream(Series series, List<GraphStatus> rounds) {
             return series.claim(round.number(), Conversion.graph(series, round, left, job));
         }
         StreamLog.warn("Stream " + series.stream()
-                + " follows the rules of the previous release, which drops every record that is behind the"
+                + " follows the rules of release 0.2, which drops every record that is behind the"
                 + " watermark, until the cluster's version is raised with \"akkord upgrade\".");
         return series.claim(round.number(), LegacyGraph.of(series.session(), round, left));
     }
