@@ -13,7 +13,6 @@ import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.catalogue.CatalogueSettling;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
-import io.akkord.actors.compat.OldProtocolResponder;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.errand.CheckpointOperations;
@@ -39,6 +38,7 @@ import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.serialization.FormerProtocols;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Environment;
 import io.akkord.actors.supervisor.IdleSupervisorRetention;
@@ -236,7 +236,7 @@ public final class NodeRuntime implements AutoCloseable {
         VersionAnnouncement.hang(system);
         Build own = VersionAnnouncement.own(system);
         if (own.protocol() != Build.SILENT.protocol()) {
-            system.systemActorOf(OldProtocolResponder.create(own), Addresses.GATEWAY, ACTORS);
+            system.systemActorOf(FormerProtocols.firstGateway(own), Addresses.GATEWAY, ACTORS);
         }
         ActorRef<GatewayCommand> code = Addresses.isAlone(system)
                 ? system.deadLetters()

@@ -16,6 +16,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.DirectoryCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.Results;
@@ -91,7 +92,7 @@ public final class AdminEndpoint {
                     .thenCompose(this::answer)
                     .exceptionally(error ->
                             new AdminReply.Failed(Results.causeOf(error).toString()))
-                    .thenAccept(command.replyTo()::tell);
+                    .thenAccept(reply -> Replies.send(command.replyTo(), reply));
         }
     }
 

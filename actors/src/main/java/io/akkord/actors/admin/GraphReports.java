@@ -7,6 +7,7 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
@@ -59,16 +60,18 @@ public final class GraphReports {
     /** Answers an operator; false if the command is another. */
     public boolean take(GraphCommand command) {
         if (command instanceof GraphCommand.GetProgram get) {
-            get.replyTo()
-                    .tell(new ClientReply.Program(
+            Replies.send(
+                    get.replyTo(),
+                    new ClientReply.Program(
                             state.graph().operationCount() == 0
                                     ? Optional.empty()
                                     : Optional.of(state.graph().operationAt(0).program())));
             return true;
         }
         if (command instanceof GraphCommand.GetListing get) {
-            get.replyTo()
-                    .tell(new ClientReply.Listed(ListedGraph.of(
+            Replies.send(
+                    get.replyTo(),
+                    new ClientReply.Listed(ListedGraph.of(
                             scheduler.summary(id, Addresses.of(context.getSystem())), Summaries.details(state))));
             return true;
         }
@@ -87,7 +90,8 @@ public final class GraphReports {
         CompletionStage<Long> began = id.isTransient() || !scheduler.isBegun()
                 ? CompletableFuture.completedStage(0L)
                 : journal.beganMillis(history).exceptionally(unreadable -> 0L);
-        began.thenAccept(millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
+        began.thenAccept(
+                millis -> Replies.send(describe.replyTo(), new ClientReply.Described(summary.submittedAt(millis))));
         return true;
     }
 
@@ -112,7 +116,7 @@ public final class GraphReports {
         new LiveJournal(system, backend)
                 .beganMillis(GraphHistories.idOf(summary.status().id()))
                 .exceptionally(unreadable -> 0L)
-                .thenAccept(millis -> operator.tell(new ClientReply.Described(summary.submittedAt(millis))));
+                .thenAccept(millis -> Replies.send(operator, new ClientReply.Described(summary.submittedAt(millis))));
     }
 
     /** What passes between two looks, as while workers answer a new supervisor, is not worth a line. */

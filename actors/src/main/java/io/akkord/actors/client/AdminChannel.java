@@ -2,7 +2,6 @@ package io.akkord.actors.client;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
@@ -12,6 +11,7 @@ import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
@@ -105,11 +105,8 @@ final class AdminChannel implements OperatorChannel {
 
     private Optional<AdminReply> tryOnce(
             ActorRef<AdminCommand> found, Function<ActorRef<AdminReply>, AdminCommand> question) {
-        return answer(AskPattern.<AdminCommand, AdminReply>ask(
-                found,
-                asker -> signed(question.apply(asker)),
-                TRY,
-                gateway.system().scheduler()));
+        return answer(
+                Replies.<AdminReply>ask(gateway.system(), asker -> found.tell(signed(question.apply(asker))), TRY));
     }
 
     private AdminCommand signed(AdminCommand command) {

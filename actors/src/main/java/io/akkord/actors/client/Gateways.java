@@ -3,13 +3,13 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.ReconnectProbe;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphRejectedException;
@@ -26,11 +26,6 @@ import java.util.function.Function;
  * Safe for use by several threads.
  */
 final class Gateways {
-
-    /** What is left of a question for Akka to send. */
-    private enum Sent {
-        BY_LINE
-    }
 
     private final ActorSystem<?> system;
     private final List<ActorRef<GatewayCommand>> all;
@@ -89,22 +84,14 @@ final class Gateways {
 
     /**
      * The answer, whose dependents run in the thread that brings it. Those of Akka's own stage run on the common pool, which
-     * starts a thread for each where there are one or two processors. Akka makes the address for the answer; the question
-     * goes its own way.
+     * starts a thread for each where there are one or two processors.
      *
      * @throws IllegalStateException if the actor system has ended
      */
     CompletionStage<ClientReply> ask(
             int way, Function<ActorRef<ClientReply>, GatewayCommand> question, Duration tryTime) {
         CompletionStage<Void> met = knock.met();
-        return AskPattern.<Sent, ClientReply>ask(
-                        system.ignoreRef(),
-                        client -> {
-                            tell(way, question.apply(client));
-                            return Sent.BY_LINE;
-                        },
-                        tryTime,
-                        system.scheduler())
+        return Replies.<ClientReply>ask(system, client -> tell(way, question.apply(client)), tryTime)
                 .toCompletableFuture()
                 .minimalCompletionStage()
                 .thenCompose(reply -> afterMeeting(met, reply));

@@ -22,7 +22,6 @@ import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.message.DurationText;
@@ -200,7 +199,7 @@ final class GraphStarter {
         return QueryLabel.current()
                 .filter(any ->
                         ClusterFeature.QUERY_LABELS.isIn(segment.program().readableVersion()))
-                .map(label -> QueryLine.add(label, segment))
+                .map(label -> segment.withProgram(segment.program().forQuery(label)))
                 .orElse(segment);
     }
 
@@ -227,7 +226,8 @@ final class GraphStarter {
     private Optional<ProgramCode> storedProgram(String graph) {
         ClientReply reply = Results.await(gateway.ask(graph, GraphCommand.GetProgram::new));
         if (reply instanceof ClientReply.Program program) {
-            return program.code();
+            // A newer client may have submitted it, and this one must be able to read the results of its own graphs.
+            return program.code().map(code -> code.reading(Math.min(code.readableVersion(), ClusterVersion.NEWEST)));
         }
         throw ResultFetcher.exception(reply);
     }

@@ -8,12 +8,12 @@ import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.attribute.RefusalException;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
@@ -158,7 +158,7 @@ final class ResultFetcher {
             return new TaskCancelledException(cancelled.message());
         }
         if (reply instanceof ClientReply.Refused refused) {
-            return new GraphRejectedException(refused.message());
+            return RefusalException.rejection(refused.message(), refused.attributes());
         }
         return new AkkordException("unexpected answer: " + reply);
     }

@@ -10,7 +10,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
-import io.akkord.core.await.UnbegunGraphs;
+import io.akkord.core.attribute.AttributeKeys;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ record StaleRuns(Session session, Submitter submitter) {
         try {
             for (GraphStatus listed : Results.await(session.graphs(unfinished))) {
                 Optional<Instant> due = dueOf(schedule, listed.id());
-                if (due.isPresent() && UnbegunGraphs.isOne(Results.await(settled(listed.id(), began)))) {
+                if (due.isPresent() && isReplaceable(Results.await(settled(listed.id(), began)))) {
                     replace(listed.id(), due.get(), run);
                 }
             }
@@ -71,7 +71,7 @@ record StaleRuns(Session session, Submitter submitter) {
                 .status()
                 .thenCompose(status -> status.state().isFinal()
                                 || status.recorded() > 1
-                                || UnbegunGraphs.isOne(status)
+                                || isReplaceable(status)
                                 || AwakeClock.isOver(WATCH, began)
                         ? CompletableFuture.completedStage(status)
                         : CompletableFuture.supplyAsync(() -> run, LATER).thenCompose(again -> settled(again, began)));
@@ -92,5 +92,9 @@ record StaleRuns(Session session, Submitter submitter) {
                         due.toEpochMilli(),
                         last,
                         client)));
+    }
+
+    private static boolean isReplaceable(GraphStatus status) {
+        return status.attribute(AttributeKeys.REPLACEABLE).orElse(false);
     }
 }

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphStatus;
@@ -78,7 +79,7 @@ final class StatusWatch extends AbstractBehavior<Object> {
             return new StatusWatch(context, gateway, graph, listener, lost, last);
         }));
         try {
-            gateway.system().systemActorOf(watch, "watch-" + UUID.randomUUID(), Props.empty());
+            gateway.system().systemActorOf(watch, Replies.READER + "watch-" + UUID.randomUUID(), Props.empty());
         } catch (IllegalStateException ending) {
             GatewayClient.later(() -> start(gateway, graph, listener, lost, last));
         }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ final class Submitter {
                         return sendAgain(wanted.next(), tries, upload);
                     }
                     if (reply instanceof ClientReply.Refused refused
-                            && refused.message().contains(SegmentCodec.MIXED_PARTS)
+                            && refused.attributes()
+                                    .get(AttributeKeys.MIXED_PARTS)
+                                    .orElse(false)
                             && tries < MOST_TRIES) {
                         return sendAgain(0, tries, upload);
                     }

@@ -4,7 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.supervisor.RefusingReplies;
+import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.core.message.Build;
 
 /**
@@ -29,7 +29,9 @@ public final class OldProtocolResponder {
     /** False if nobody waits for an answer. */
     private static boolean refuse(GatewayCommand command, ClientReply refusal) {
         if (command instanceof GatewayCommand.ToGraph to) {
-            RefusingReplies.answer(to.graph(), to.command(), refusal);
+            if (to.command() instanceof GraphCommand.OfClient asked) {
+                asked.replyTo().tell(refusal);
+            }
         } else if (command instanceof GatewayCommand.ListAll list) {
             list.replyTo().tell(refusal);
         } else if (command instanceof GatewayCommand.AskToLeave ask) {

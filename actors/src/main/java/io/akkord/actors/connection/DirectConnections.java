@@ -8,6 +8,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.NodeAddresses;
@@ -259,9 +260,9 @@ public final class DirectConnections implements Extension, OtherProtocol {
     /** Sends one message to an actor, which may be lost as any on a line. */
     public <T> void send(ActorRef<T> actor, T message) {
         if (peers.containsKey(actor.path().address())) {
-            to(actor).send(message);
+            to(actor.unsafeUpcast()).send(Replies.encodingFor(actor, message));
         } else {
-            actor.tell(message);
+            Replies.send(actor, message);
         }
     }
 

@@ -10,6 +10,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.GraphSummary;
@@ -73,12 +74,12 @@ final class Listing extends AbstractBehavior<Object> {
                 .toList();
         missing = graphs.size();
         graphs.forEach(graph -> getContext()
-                .ask(
-                        ClientReply.class,
-                        gateway,
-                        PATIENCE,
-                        (ActorRef<ClientReply> self) ->
-                                new GatewayCommand.ToGraph(graph, new GraphCommand.GetStatus(self)),
+                .pipeToSelf(
+                        Replies.<ClientReply>ask(
+                                getContext().getSystem(),
+                                self -> gateway.tell(
+                                        new GatewayCommand.ToGraph(graph, new GraphCommand.GetStatus(self))),
+                                PATIENCE),
                         (reply, error) -> new Answer(graph, reply)));
         return endIfAll();
     }
@@ -100,7 +101,7 @@ final class Listing extends AbstractBehavior<Object> {
         if (missing > 0) {
             return this;
         }
-        client.tell(new ClientReply.Graphs(List.copyOf(statuses)));
+        Replies.send(client, new ClientReply.Graphs(List.copyOf(statuses)));
         return Behaviors.stopped();
     }
 }

@@ -13,6 +13,7 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.admin.GraphListing;
@@ -170,15 +171,10 @@ public final class GraphDirectory {
 
     /** Akka only makes the address for the answer; the question goes its own way. */
     private CompletionStage<Optional<ClientReply>> ask(GraphId graph) {
-        return AskPattern.<GraphCommand, ClientReply>ask(
-                        system.ignoreRef(),
-                        replyTo -> {
-                            GraphCommand question = new GraphCommand.GetListing(replyTo);
-                            node.supervisors().accept(graph.value(), question);
-                            return question;
-                        },
-                        ANSWER_WITHIN,
-                        system.scheduler())
+        return Replies.<ClientReply>ask(
+                        system,
+                        replyTo -> node.supervisors().accept(graph.value(), new GraphCommand.GetListing(replyTo)),
+                        ANSWER_WITHIN)
                 .toCompletableFuture()
                 .handle((reply, silent) -> Optional.ofNullable(reply));
     }

@@ -9,6 +9,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
@@ -123,7 +124,7 @@ public final class IndexEntry {
     private Step answer(Optional<StoredName> found, GraphCommand command, ActorRef<ClientReply> client) {
         Optional<NameRecord> name = found.map(IndexCodec::decode);
         isFree = name.isEmpty();
-        name.ifPresent(record -> client.tell(pruned.answer(record, command)));
+        name.ifPresent(record -> Replies.send(client, pruned.answer(record, command)));
         return isFree ? Step.GO_ON : Step.ANSWERED_AS_PRUNED;
     }
 

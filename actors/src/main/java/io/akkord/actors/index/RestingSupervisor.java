@@ -13,6 +13,7 @@ import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.GraphSummary;
@@ -163,9 +164,9 @@ public final class RestingSupervisor {
         if (question instanceof GraphCommand.DescribeGraph describe) {
             GraphReports.describe(system, node.settings().storage().backend(), summary, describe.replyTo());
         } else if (question instanceof GraphCommand.GetListing get) {
-            get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
+            Replies.send(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
         } else if (question instanceof GraphCommand.GetStatus get) {
-            get.replyTo().tell(new ClientReply.Status(summary.status()));
+            Replies.send(get.replyTo(), new ClientReply.Status(summary.status()));
         }
     }
 

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import io.akkord.actors.serialization.FormerProtocols;
+import io.akkord.core.message.ToWorker;
 import io.akkord.persistence.schema.cbor.PackedArrays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +30,9 @@ import java.util.Arrays;
 public final class MessageCodec<M> {
 
     private static final int DEEPEST = 64;
+
+    /** Added to the place of a record that is encoded with its attributes. */
+    private static final int WITH_ATTRIBUTES = 128;
 
     /** Initialized by the first message that leaves the process, which a local session never sends. */
     private static final class Mapper {
@@ -48,6 +53,11 @@ public final class MessageCodec<M> {
                         DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
                 .build();
+        static final ObjectMapper FORMER = FormerProtocols.withoutAttributes(CBOR);
+
+        static ObjectMapper of(int tag) {
+            return tag >= WITH_ATTRIBUTES ? CBOR : FORMER;
+        }
     }
 
     private final Class<?>[] types;
@@ -57,16 +67,21 @@ public final class MessageCodec<M> {
     }
 
     public byte[] encode(M message) {
-        int type = Arrays.asList(types).indexOf(message.getClass());
+        int tag = Arrays.asList(types).indexOf(message.getClass()) + (hasAttributes(message) ? WITH_ATTRIBUTES : 0);
         try {
-            byte[] body = Mapper.CBOR.writeValueAsBytes(message);
+            byte[] body = Mapper.of(tag).writeValueAsBytes(message);
             byte[] all = new byte[body.length + 1];
-            all[0] = (byte) type;
+            all[0] = (byte) tag;
             System.arraycopy(body, 0, all, 1, body.length);
             return all;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot encode " + message.getClass().getSimpleName(), e);
         }
+    }
+
+    private static boolean hasAttributes(Object message) {
+        return message instanceof ToWorker.DefineOperations defined
+                && defined.operations().stream().anyMatch(row -> row.program().encodesAttributes());
     }
 
     /**
@@ -76,18 +91,19 @@ public final class MessageCodec<M> {
      */
     @SuppressWarnings("unchecked")
     public M decode(byte[] bytes) {
-        if (bytes.length == 0 || bytes[0] < 0 || bytes[0] >= types.length) {
+        int tag = bytes.length == 0 ? -1 : Byte.toUnsignedInt(bytes[0]);
+        int type = tag % WITH_ATTRIBUTES;
+        if (type < 0 || type >= types.length) {
             throw new IllegalArgumentException("not a message of a link: " + bytes.length + " bytes");
         }
         try {
-            Object message = Mapper.CBOR.readValue(bytes, 1, bytes.length - 1, types[bytes[0]]);
+            Object message = Mapper.of(tag).readValue(bytes, 1, bytes.length - 1, types[type]);
             if (message == null) {
-                throw new IllegalArgumentException("nothing where a " + types[bytes[0]].getSimpleName() + " should be");
+                throw new IllegalArgumentException("nothing where a " + types[type].getSimpleName() + " should be");
             }
             return (M) message;
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "malformed " + types[bytes[0]].getSimpleName() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("malformed " + types[type].getSimpleName() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
@@ -26,7 +27,11 @@ public sealed interface ClientReply {
     record Accepted(GraphStatus status) implements ClientReply {}
 
     /** What was asked for cannot be; nothing has changed. */
-    record Refused(String message) implements ClientReply {}
+    record Refused(String message, Attributes attributes) implements ClientReply {
+        public Refused(String message) {
+            this(message, Attributes.NONE);
+        }
+    }
 
     record Status(GraphStatus status) implements ClientReply {}
 

@@ -44,8 +44,13 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     private static final int LARGEST = 1024 * 1024;
     private static final String PROTOCOL = "io.akkord.actors.protocol.";
 
+    /** Begins the manifest of a message that is encoded with its attributes. */
+    private static final String WITH_ATTRIBUTES = "+";
+
+    private record Mappers(ObjectMapper withAttributes, ObjectMapper withoutAttributes) {}
+
     private final ExtendedActorSystem system;
-    private volatile @Nullable ObjectMapper mapper;
+    private volatile @Nullable Mappers mappers;
     private final Map<String, Class<?>> messages = new ConcurrentHashMap<>();
 
     public BoundedCborSerializer(ExtendedActorSystem system) {
@@ -53,13 +58,14 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     }
 
     /** Two threads may each make one at first: they are the same. */
-    private ObjectMapper mapper() {
-        ObjectMapper known = mapper;
+    private ObjectMapper mapper(boolean withAttributes) {
+        Mappers known = mappers;
         if (known == null) {
-            known = newMapper(system);
-            mapper = known;
+            ObjectMapper current = newMapper(system);
+            known = new Mappers(current, FormerProtocols.withoutAttributes(current));
+            mappers = known;
         }
-        return known;
+        return withAttributes ? known.withAttributes() : known.withoutAttributes();
     }
 
     private static ObjectMapper newMapper(ExtendedActorSystem system) {
@@ -98,13 +104,17 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
 
     @Override
     public String manifest(Object message) {
-        return message.getClass().getName();
+        return message instanceof Replies.WithAttributes whole
+                ? WITH_ATTRIBUTES + manifest(whole.reply())
+                : message.getClass().getName();
     }
 
     @Override
     public byte[] toBinary(Object message) {
         try {
-            return mapper().writeValueAsBytes(message);
+            return message instanceof Replies.WithAttributes whole
+                    ? mapper(true).writeValueAsBytes(whole.reply())
+                    : mapper(false).writeValueAsBytes(message);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot encode " + manifest(message), e);
         }
@@ -118,9 +128,11 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
         if (!isRecord(bytes)) {
             throw refusal("it is compressed or is not a record");
         }
-        Class<?> type = messages.computeIfAbsent(manifest, this::find);
+        boolean withAttributes = manifest.startsWith(WITH_ATTRIBUTES);
+        Class<?> type = messages.computeIfAbsent(
+                withAttributes ? manifest.substring(WITH_ATTRIBUTES.length()) : manifest, this::find);
         try {
-            return mapper().readValue(bytes, type);
+            return mapper(withAttributes).readValue(bytes, type);
         } catch (IOException e) {
             throw new IllegalArgumentException("malformed " + type.getSimpleName() + ": " + e.getMessage(), e);
         }

@@ -1,13 +1,12 @@
 package io.akkord.actors.statistics;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /** Knows since when graphs have been in some condition, also while they are passivated. Safe for use by several threads. */
 public final class ConditionAges {
@@ -19,9 +18,9 @@ public final class ConditionAges {
     private record Entry(long sinceMillis, long expiresMillis) {}
 
     private final Map<GraphId, Entry> graphs = new ConcurrentHashMap<>();
-    private final Function<GraphStatus, Optional<Instant>> beginning;
+    private final Attributes.Key<Instant> beginning;
 
-    ConditionAges(Function<GraphStatus, Optional<Instant>> beginning) {
+    ConditionAges(Attributes.Key<Instant> beginning) {
         this.beginning = beginning;
     }
 
@@ -29,8 +28,7 @@ public final class ConditionAges {
     void note(GraphStatus status, long wakeMillis, long nowMillis) {
         long expires =
                 Math.min(Math.max(wakeMillis, nowMillis), nowMillis + LONGEST_SILENCE.toMillis()) + GRACE.toMillis();
-        beginning
-                .apply(status)
+        status.attribute(beginning)
                 .ifPresentOrElse(
                         since -> graphs.put(status.id(), new Entry(since.toEpochMilli(), expires)),
                         () -> graphs.remove(status.id()));

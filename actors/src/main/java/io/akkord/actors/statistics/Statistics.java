@@ -5,7 +5,6 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphStatus;
-import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.DemandGaps;
 import java.util.List;
@@ -39,8 +38,8 @@ public final class Statistics implements Extension {
     private final AtomicLongArray attempts = new AtomicLongArray(AttemptEnd.values().length);
     private final AtomicLongArray ends = new AtomicLongArray(GraphStatus.State.values().length);
     final AtomicLong supervisors = new AtomicLong();
-    private final ConditionAges retries = new ConditionAges(StatusPrefix::retryingSince);
-    private final ConditionAges pauses = new ConditionAges(StatusPrefix::pausedSince);
+    private final ConditionAges retries = new ConditionAges(GraphStatus.RETRYING_SINCE);
+    private final ConditionAges pauses = new ConditionAges(GraphStatus.PAUSED_SINCE);
     private volatile Map<String, Accounts.Use> quotaUse = Map.of();
     private volatile int openGraphs;
     private volatile boolean kept;

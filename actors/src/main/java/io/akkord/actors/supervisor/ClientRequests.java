@@ -233,7 +233,12 @@ final class ClientRequests {
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal =
                     scheduler.interventions().acceptChangedCode(accept.by(), System.currentTimeMillis());
-            answer(refusal, accept.replyTo());
+            refusal.ifPresentOrElse(
+                    why -> reply(
+                            accept.replyTo(),
+                            new ClientReply.Refused(
+                                    why, scheduler.interventions().whyNotAccepted())),
+                    () -> afterRecord(() -> accept(accept.replyTo())));
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
             answer(
                     resolutions.computeIfAbsent(resolve.request(), isNew -> scheduler
@@ -308,7 +313,7 @@ final class ClientRequests {
 
     private void answer(SubmissionReply reception, ActorRef<ClientReply> client, Runnable accept) {
         if (reception instanceof SubmissionReply.Refused refused) {
-            reply(client, new ClientReply.Refused(refused.why()));
+            reply(client, new ClientReply.Refused(refused.why(), refused.attributes()));
         } else if (reception instanceof SubmissionReply.Wanted wanted) {
             reply(client, new ClientReply.PartTaken(wanted.part()));
         } else {

@@ -2,6 +2,7 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphStatus;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -59,7 +60,7 @@ final class Clients {
         }
         lastPublished = status;
         watchers.values().removeIf(since -> nowNanos - since > GONE_NANOS);
-        watchers.keySet().forEach(client -> client.tell(new ClientReply.Status(status)));
+        watchers.keySet().forEach(client -> Replies.send(client, new ClientReply.Status(status)));
     }
 
     /** Tries every waiting client again; {@code answer} says whether it was served. */

@@ -62,7 +62,7 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
                     && !codec.writesLayouts()
                     && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
                 throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, and a graph of the last release allows 2 GiB; split it across several tasks, or run"
+                        + " bytes, and a graph of cluster version 2 allows 2 GiB; split it across several tasks, or run"
                         + " \"akkord upgrade\" and submit the graph again with this release");
             }
             return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());

@@ -33,7 +33,6 @@ import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.PendingTasks;
-import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -149,7 +148,7 @@ class RestingGraphsTest {
             node.session().compute(Task.call(Ops::constant));
             node.session().signal(ID, "go", "kept");
             GraphSummary paused = node.session().admin().describe(ID).orElseThrow();
-            assertThat(StatusPrefix.pausedSince(paused.status())).isPresent();
+            assertThat(paused.status().attribute(GraphStatus.PAUSED_SINCE)).isPresent();
             assertThat(paused.word()).isEqualTo("PAUSED");
             assertThat(paused.status().recorded() + paused.status().dispatched())
                     .isZero();

@@ -9,6 +9,7 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import io.akkord.actors.access.Pass;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.SupervisorMessage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,6 +82,14 @@ class ProtocolSerializationTest {
         assertThat(Contents.hasNull(back)).isFalse();
     }
 
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("samples")
+    void everyMessageAlsoComesBackFromItsEncodingWithAttributes(Object message) {
+        Object whole = new Replies.WithAttributes(message);
+
+        assertThat(Contents.of(read(write(whole), manifest(whole)))).isEqualTo(Contents.of(message));
+    }
+
     @Test
     void allThatAClientAsksCanBeSigned() {
         Pass pass = new Pass(Pass.Kind.TOKEN, "ada", "ada:00ff");
@@ -125,6 +134,7 @@ class ProtocolSerializationTest {
                         .stream()
                         .filter(entry -> "akkord-cbor".equals(entry.getValue().unwrapped()))
                         .map(Map.Entry::getKey)
+                        .filter(name -> !name.equals(Replies.WithAttributes.class.getName()))
                         .toList();
         assertThat(bound).containsExactlyInAnyOrderElementsOf(found);
         assertThat(RemoteMessages.PROTOCOLS.stream().map(Class::getName)).containsExactlyInAnyOrderElementsOf(found);

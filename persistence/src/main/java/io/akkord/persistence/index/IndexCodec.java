@@ -4,6 +4,8 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.admin.ListedGraph;
+import io.akkord.core.attribute.AttributeCodec;
+import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
@@ -47,6 +49,8 @@ public final class IndexCodec {
         write(out, graph.status());
         write(out.signed(graph.endedMillis()), graph.provenance());
         write(out, graph.details());
+        // Release 0.3 does not read this far.
+        AttributeCodec.write(out, graph.status().attributes());
         return withChecksum(graph.status().id().key(), 0, out);
     }
 
@@ -55,8 +59,12 @@ public final class IndexCodec {
         try {
             PackedReader in = checked(graph.key(), 0, entry);
             long wakeMillis = in.signed();
+            GraphStatus status = status(in, graph);
+            long endedMillis = in.signed();
+            Optional<Provenance> provenance = provenance(in);
+            ListedGraph.Details details = details(in);
             return Optional.of(
-                    new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in), details(in)));
+                    new RestingGraph(withAttributes(status, in), wakeMillis, endedMillis, provenance, details));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -69,6 +77,7 @@ public final class IndexCodec {
         write(out, name.provenance());
         out.oneByte(name.outputs().isPresent() ? 1 : 0);
         name.outputs().ifPresent(outputs -> write(out, outputs));
+        AttributeCodec.write(out, name.status().attributes());
         String key = name.status().id().key();
         return new StoredName(key, name.endedMillis(), withChecksum(key, name.endedMillis(), out));
     }
@@ -81,13 +90,17 @@ public final class IndexCodec {
             SubmissionHash content = new SubmissionHash(in.fixedLong(), in.fixedLong());
             Optional<Provenance> provenance = provenance(in);
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));
-            return new NameRecord(status, stored.endedMillis(), content, provenance, outputs);
+            return new NameRecord(withAttributes(status, in), stored.endedMillis(), content, provenance, outputs);
         } catch (IllegalArgumentException | SchemaException e) {
             throw new IndexUnusableException(
                     "the record of the name " + stored.key() + " cannot be read: " + e.getMessage()
                             + "; restore the journal from a backup, or free the name with: akkord delete",
                     e);
         }
+    }
+
+    private static GraphStatus withAttributes(GraphStatus status, PackedReader rest) {
+        return rest.atEnd() ? FormerFormats.withAttributes(status) : status.withAttributes(AttributeCodec.read(rest));
     }
 
     private static byte[] withChecksum(String key, long millis, PackedWriter out) {

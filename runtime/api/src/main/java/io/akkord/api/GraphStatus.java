@@ -1,5 +1,8 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Added;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param epoch the number of incarnations of the graph's supervisor so far
  * @param workers the number of live workers
  * @param message the reason why the graph failed, was cancelled, is waiting or is damaged
+ * @param attributes further facts for programs, such as {@link #PAUSED_SINCE}
  */
 public record GraphStatus(
         GraphId id,
@@ -28,7 +32,72 @@ public record GraphStatus(
         int attemptsLost,
         long epoch,
         int workers,
-        Optional<String> message) {
+        Optional<String> message,
+        @Added Attributes attributes) {
+
+    /** Tells, to the second, when an operator paused the graph. It is not set once the graph has resumed or ended. */
+    public static final Attributes.Key<Instant> PAUSED_SINCE = new Attributes.Key<>("paused-since", Instant::parse);
+
+    /**
+     * Tells, to the second, when the first retry was recorded of the task that has been failing longest. It is not set
+     * if no task is being retried or the graph is paused.
+     */
+    public static final Attributes.Key<Instant> RETRYING_SINCE = new Attributes.Key<>("retrying-since", Instant::parse);
+
+    /** Treats missing attributes, as in JSON that was written for an older release, as none. */
+    public GraphStatus {
+        attributes = Objects.requireNonNullElse(attributes, Attributes.NONE);
+    }
+
+    /** Creates a status without attributes. */
+    public GraphStatus(
+            GraphId id,
+            State state,
+            int tasks,
+            int recorded,
+            int dispatched,
+            int failed,
+            int recomputed,
+            int attemptsLost,
+            long epoch,
+            int workers,
+            Optional<String> message) {
+        this(
+                id,
+                state,
+                tasks,
+                recorded,
+                dispatched,
+                failed,
+                recomputed,
+                attemptsLost,
+                epoch,
+                workers,
+                message,
+                Attributes.NONE);
+    }
+
+    /** Returns the value of an attribute, or empty if it is not set. */
+    public <T> Optional<T> attribute(Attributes.Key<T> key) {
+        return attributes.get(key);
+    }
+
+    /** Returns a copy with other attributes. */
+    public GraphStatus withAttributes(Attributes others) {
+        return new GraphStatus(
+                id,
+                state,
+                tasks,
+                recorded,
+                dispatched,
+                failed,
+                recomputed,
+                attemptsLost,
+                epoch,
+                workers,
+                message,
+                others);
+    }
 
     /**
      * Lists the lifecycle states of a graph. Journals store the ordinal of a constant, so the order of the constants is

@@ -43,7 +43,7 @@ public record GraphSummary(
     public static GraphSummary of(GraphStatus status) {
         return new GraphSummary(
                 status,
-                StatusPrefix.isPaused(status) ? Condition.PAUSED : Condition.NONE,
+                status.attribute(GraphStatus.PAUSED_SINCE).isPresent() ? Condition.PAUSED : Condition.NONE,
                 Optional.empty(),
                 0,
                 0,
@@ -64,7 +64,8 @@ public record GraphSummary(
 
     /** The one word by which commands and the console call its state. */
     public String word() {
-        return !condition.needsAttention() && StatusPrefix.retryingSince(status).isPresent()
+        return !condition.needsAttention()
+                        && status.attribute(GraphStatus.RETRYING_SINCE).isPresent()
                 ? RETRYING
                 : condition.orElse(status.state());
     }

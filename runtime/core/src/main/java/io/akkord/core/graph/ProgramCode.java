@@ -1,9 +1,13 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.Attributes;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.attribute.AttributeCodec;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,11 +16,11 @@ import java.util.Optional;
  * worker gets before any task. Like a fingerprint it is a version, and no part of the graph's content.
  *
  * @param hash SHA-256 of the list of its jars, by which workers find them; empty if they were not sent
- * @param hindrance why they were not sent, and what to do, if they were not; then lines with the trace context and the {@link Provenance}, which
- *     builds that know none store and pass on with the rest
- * @param classes those of the submitted operations: a worker that has all of them needs nothing else; see also {@link #reading}
+ * @param whyNotSent why they were not sent, and what to do; empty if they were sent
+ * @param classes those of the submitted operations: a worker that has all of them needs nothing else
+ * @param attributes the other facts about the submission, such as its {@link Provenance}
  */
-public record ProgramCode(String hash, String hindrance, List<ClassVersion> classes) {
+public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> classes, Attributes attributes) {
 
     /** Of a program that sends no code. */
     public static final ProgramCode NONE = new ProgramCode("", "", List.of());
@@ -24,92 +28,96 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     /** The folder of the checkpoint store that holds sent code. The key of a graph never begins with a dot. */
     public static final String FOLDER = ".code";
 
-    private static final String BY = "\nSubmitted by ";
-    private static final String TRACE = "\nTrace context: ";
-    private static final String WITH = " with ";
-
     /** A class as the program has it; the fingerprint is 0 if it holds no operation. */
     public record ClassVersion(String name, long fingerprint) {}
 
     public ProgramCode {
-        hindrance = UnicodeText.replaceLoneSurrogates(hindrance);
+        whyNotSent = UnicodeText.replaceLoneSurrogates(whyNotSent);
         classes = List.copyOf(classes);
+        // Whoever decodes a program is told of a malformed version, instead of whoever runs it.
+        if (attributes.get(AttributeKeys.READER_VERSION).orElse(ClusterVersion.OLDEST) < ClusterVersion.OLDEST) {
+            throw new IllegalArgumentException("a program names a reader's version below " + ClusterVersion.OLDEST);
+        }
+    }
+
+    public ProgramCode(String hash, String whyNotSent, List<ClassVersion> classes) {
+        this(hash, whyNotSent, classes, Attributes.NONE);
+    }
+
+    private ProgramCode with(Attributes others) {
+        return new ProgramCode(hash, whyNotSent, classes, others);
     }
 
     /**
      * The same program, whose client reads what this {@link ClusterVersion} allows. Workers write results and failures of the graph
-     * in no newer format, so that older clients keep working. It is stored as the version of a class without a name.
+     * in no newer format, so that older clients keep working.
      */
     public ProgramCode reading(int version) {
         if (version == readableVersion()) {
             return this;
         }
-        List<ClassVersion> all = new ArrayList<>(operationClasses());
-        if (version > ClusterVersion.OLDEST) {
-            all.add(new ClassVersion("", version));
-        }
-        return new ProgramCode(hash, hindrance, all);
+        return with(
+                version > ClusterVersion.OLDEST
+                        ? attributes.with(AttributeKeys.READER_VERSION, version)
+                        : attributes.without(AttributeKeys.READER_VERSION));
     }
 
     /** Another version of the same program. Its fingerprints are not known without looking into the jars. */
     ProgramCode replacedBy(String otherHash) {
         return new ProgramCode(
-                        otherHash,
-                        hindrance,
-                        operationClasses().stream()
-                                .map(each -> new ClassVersion(each.name(), 0))
-                                .toList())
-                .reading(readableVersion());
+                otherHash,
+                whyNotSent,
+                classes.stream().map(each -> new ClassVersion(each.name(), 0)).toList(),
+                attributes);
     }
 
     /** See {@link #reading}. */
     public int readableVersion() {
-        return (int) Math.max(ClusterVersion.OLDEST, fingerprintOf(""));
+        return attributes.get(AttributeKeys.READER_VERSION).orElse(ClusterVersion.OLDEST);
     }
 
-    public List<ClassVersion> operationClasses() {
-        return classes.stream().filter(each -> !each.name().isEmpty()).toList();
+    /** Whether it is stored and sent with its attributes, instead of in {@linkplain FormerFormats the former format}. */
+    public boolean encodesAttributes() {
+        return ClusterFeature.ATTRIBUTES.isIn(readableVersion());
     }
 
     public ProgramCode from(Provenance client) {
-        return new ProgramCode(hash, beforeProvenance() + BY + client.owner() + WITH + client.program(), classes);
+        return with(attributes.with(AttributeKeys.OWNER, client.owner()).with(AttributeKeys.PROGRAM, client.program()));
     }
 
     public Optional<Provenance> provenance() {
-        int by = hindrance.lastIndexOf(BY);
-        int with = hindrance.lastIndexOf(WITH);
-        return by < 0 || with < by + BY.length()
-                ? Optional.empty()
-                : Optional.of(new Provenance(
-                        hindrance.substring(by + BY.length(), with), hindrance.substring(with + WITH.length())));
+        return attributes.get(AttributeKeys.OWNER).map(owner -> new Provenance(owner, text(AttributeKeys.PROGRAM)));
     }
 
     /** The same program in another trace, or in none if the context is empty. */
     public ProgramCode inTrace(String context) {
-        String line = context.isEmpty() ? "" : TRACE + context.replace('\n', ' ');
-        return new ProgramCode(
-                hash,
-                whyNotSent() + line + hindrance.substring(beforeProvenance().length()),
-                classes);
+        return with(
+                context.isEmpty()
+                        ? attributes.without(AttributeKeys.TRACE_CONTEXT)
+                        : attributes.with(AttributeKeys.TRACE_CONTEXT, context.replace('\n', ' ')));
     }
 
     /** The context of the span that submitted the graph; empty if the graph is not traced. */
     public String traceContext() {
-        String head = beforeProvenance();
-        int at = head.lastIndexOf(TRACE);
-        return at < 0 ? "" : head.substring(at + TRACE.length());
+        return text(AttributeKeys.TRACE_CONTEXT);
     }
 
-    /** Empty if the jars were sent. */
-    public String whyNotSent() {
-        String head = beforeProvenance();
-        int at = head.lastIndexOf(TRACE);
-        return at < 0 ? head : head.substring(0, at);
+    public ProgramCode forQuery(QueryLabel label) {
+        return with(attributes
+                .with(AttributeKeys.QUERY_ID, label.id())
+                .with(AttributeKeys.QUERY_STEP, label.step())
+                .with(AttributeKeys.QUERY_TEXT, label.text()));
     }
 
-    private String beforeProvenance() {
-        int by = hindrance.lastIndexOf(BY);
-        return by < 0 ? hindrance : hindrance.substring(0, by);
+    /** Returns the query that the graph belongs to, if any. */
+    public Optional<QueryLabel> query() {
+        return attributes
+                .get(AttributeKeys.QUERY_ID)
+                .map(id -> new QueryLabel(id, text(AttributeKeys.QUERY_STEP), text(AttributeKeys.QUERY_TEXT)));
+    }
+
+    private String text(Attributes.Key<String> key) {
+        return attributes.get(key).orElse("");
     }
 
     /** The fingerprint of a class in the jars; 0 if it is not known without looking into them. */
@@ -123,17 +131,25 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     }
 
     void writeTo(PackedWriter out) {
-        out.text(hash).text(hindrance).unsigned(classes.size());
-        classes.forEach(each -> out.text(each.name()).fixedLong(each.fingerprint()));
+        if (encodesAttributes()) {
+            SegmentCodec.writeList(out.text(hash).text(whyNotSent), classes, ProgramCode::write);
+            AttributeCodec.write(out, attributes);
+        } else {
+            FormerFormats.Program former = FormerFormats.Program.of(this);
+            SegmentCodec.writeList(out.text(hash).text(former.hindrance()), former.classes(), ProgramCode::write);
+        }
     }
 
-    static ProgramCode read(PackedReader in) {
+    private static void write(PackedWriter out, ClassVersion version) {
+        out.text(version.name()).fixedLong(version.fingerprint());
+    }
+
+    static ProgramCode read(PackedReader in, boolean hasAttributes) {
         String hash = in.text();
-        String hindrance = in.text();
-        List<ClassVersion> classes = new ArrayList<>();
-        for (int left = in.unsignedInt(); left > 0; left--) {
-            classes.add(new ClassVersion(in.text(), in.fixedLong()));
-        }
-        return new ProgramCode(hash, hindrance, classes);
+        String text = in.text();
+        List<ClassVersion> classes = SegmentCodec.readList(in, row -> new ClassVersion(row.text(), row.fixedLong()));
+        return hasAttributes
+                ? new ProgramCode(hash, text, classes, AttributeCodec.read(in))
+                : new FormerFormats.Program(hash, text, classes).current();
     }
 }

@@ -18,9 +18,11 @@ import java.util.zip.CRC32C;
  */
 public final class SegmentCodec {
 
-    private static final int VERSION = 7;
+    private static final int VERSION = 8;
 
     /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
+    private static final int WITHOUT_ATTRIBUTES = 7;
+
     private static final int WITHOUT_MERGED = 6;
 
     static final int WITHOUT_PARTS = 5;
@@ -33,10 +35,6 @@ public final class SegmentCodec {
 
     /** Segments of this and later versions can be read. */
     private static final int OLDEST = 1;
-
-    /** The refusal of parts that come from two submissions, such as the same graph from two traces. */
-    public static final String MIXED_PARTS =
-            "the parts do not have the digest that was announced; send the graph again";
 
     private SegmentCodec() {}
 
@@ -65,7 +63,7 @@ public final class SegmentCodec {
 
     private static int versionOf(GraphSegment segment) {
         int version = segment.merged().length > 0
-                ? VERSION
+                ? WITHOUT_ATTRIBUTES
                 : segment.inputParts().length > 0 ? WITHOUT_MERGED : WITHOUT_EFFECTS;
         for (OperationSpec row : segment.operationTable()) {
             version = Math.max(version, versionOf(row));
@@ -77,10 +75,13 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(OperationSpec row) {
+        if (row.program().encodesAttributes()) {
+            return VERSION;
+        }
         if (row.kind().chooses()
                 || row.kind() == OperationSpec.Kind.EXCHANGE
                 || row.kind() == OperationSpec.Kind.GROW_FROM_PARTS) {
-            return VERSION;
+            return WITHOUT_ATTRIBUTES;
         }
         if (row.kind() == OperationSpec.Kind.AWAIT) {
             return WITHOUT_MERGED;

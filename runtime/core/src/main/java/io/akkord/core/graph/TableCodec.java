@@ -19,6 +19,9 @@ public final class TableCodec {
     /** Added to the kind of an operation that is followed by its program. */
     private static final int WITH_PROGRAM = 64;
 
+    /** Added as well if the program is followed by its attributes. */
+    private static final int WITH_ATTRIBUTES = 128;
+
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
 
@@ -34,7 +37,9 @@ public final class TableCodec {
     private TableCodec() {}
 
     public static void write(PackedWriter out, OperationSpec spec) {
-        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM : 0))
+        out.unsigned(spec.kind().ordinal()
+                        | (spec.namesProgram() ? WITH_PROGRAM : 0)
+                        | (spec.program().encodesAttributes() ? WITH_ATTRIBUTES : 0))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -50,7 +55,7 @@ public final class TableCodec {
 
     public static OperationSpec readOperation(PackedReader in) {
         int number = in.unsignedInt();
-        int kind = number & ~WITH_PROGRAM;
+        int kind = number & ~(WITH_PROGRAM | WITH_ATTRIBUTES);
         if (kind >= KINDS.length) {
             throw new IllegalArgumentException("no kind of operation has the number " + number);
         }
@@ -64,7 +69,7 @@ public final class TableCodec {
                 in.fixedLong(),
                 readFlag(in),
                 in.ints(),
-                kind == number ? ProgramCode.NONE : ProgramCode.read(in));
+                kind == number ? ProgramCode.NONE : ProgramCode.read(in, (number & WITH_ATTRIBUTES) != 0));
     }
 
     public static void write(PackedWriter out, TaskOptions options) {

@@ -5,7 +5,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
-import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -52,7 +51,10 @@ public record RestingGraph(
      * @param pause why the graph does not go on if it has not ended; empty if it goes on when it is due
      */
     public GraphSummary summary(String coordinator, Optional<String> pause) {
-        Condition condition = pause.isPresent() || StatusPrefix.isPaused(status) ? Condition.PAUSED : Condition.WAITING;
+        Condition condition =
+                pause.isPresent() || status.attribute(GraphStatus.PAUSED_SINCE).isPresent()
+                        ? Condition.PAUSED
+                        : Condition.WAITING;
         return new GraphSummary(
                 pause.filter(any -> !status.state().isFinal())
                         .map(this::pausedBy)
@@ -82,6 +84,7 @@ public record RestingGraph(
                 status.attemptsLost(),
                 status.epoch(),
                 status.workers(),
-                Optional.of(pause + status.message().map(own -> "; " + own).orElse("")));
+                Optional.of(pause + status.message().map(own -> "; " + own).orElse("")),
+                status.attributes().without(GraphStatus.RETRYING_SINCE));
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -53,6 +54,17 @@ record GraphBlockers(
         Condition found = first(pause).map(Hindrance::condition).orElse(Condition.NONE);
         boolean othersRun = found == Condition.WAITING && status.dispatched() > 0 && !dispatcher.areAllWaiting();
         return status.state() != GraphStatus.State.RUNNING || othersRun ? Condition.NONE : found;
+    }
+
+    /** Adds to a status what programs need to know of its first hindrance. */
+    GraphStatus withAttributes(GraphStatus status, Hindrance first) {
+        boolean isReplaceable = first.condition() == Condition.WAITS_FOR_CODE
+                && status.state() == GraphStatus.State.RUNNING
+                && changedCode.blocksFirstOperation()
+                && state.waits().unreadSignals().isEmpty();
+        return isReplaceable
+                ? status.withAttributes(status.attributes().with(AttributeKeys.REPLACEABLE, true))
+                : status;
     }
 
     private static Optional<Hindrance> as(Condition condition, Optional<String> text) {

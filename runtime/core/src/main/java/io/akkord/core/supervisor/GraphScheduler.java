@@ -496,9 +496,11 @@ public final class GraphScheduler {
     }
 
     public GraphStatus status(GraphId id) {
-        Optional<String> waits = hindrances.first(pause).map(GraphBlockers.Hindrance::text);
-        return StatusReport.of(
-                state, id, sessions.adoptedCount(), uninterruptible.behind(StatusReport.message(state, waits)));
+        Optional<GraphBlockers.Hindrance> first = hindrances.first(pause);
+        Optional<String> message = StatusReport.message(state, first.map(GraphBlockers.Hindrance::text));
+        GraphStatus status = StatusReport.of(state, id, sessions.adoptedCount(), uninterruptible.behind(message));
+        return first.map(hindrance -> hindrances.withAttributes(status, hindrance))
+                .orElse(status);
     }
 
     /** @param status as it is now */

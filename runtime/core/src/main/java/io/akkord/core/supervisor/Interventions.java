@@ -1,7 +1,9 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -61,6 +63,13 @@ public final class Interventions {
         return state.isSubmitted() && !state.isEnded()
                 ? changedCode.accept(by, wallMillis)
                 : Optional.of("the graph is not running: there is nothing to accept");
+    }
+
+    /** Returns the attributes of a refusal by {@link #acceptChangedCode}. */
+    public Attributes whyNotAccepted() {
+        return state.isSubmitted() && !state.isEnded() && changedCode.isChangeKnown()
+                ? Attributes.NONE
+                : Attributes.NONE.with(AttributeKeys.NOTHING_TO_ACCEPT, true);
     }
 
     /** A client asks for the end at once; decided on by {@link GraphScheduler#decide}. */

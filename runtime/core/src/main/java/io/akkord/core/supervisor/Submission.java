@@ -1,7 +1,9 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.graph.growth.LateTasks;
@@ -80,8 +82,8 @@ final class Submission {
         if (state.isEnded()) {
             return refusal("the graph was cancelled before it was complete; submit under another name");
         }
-        SubmissionReply reply = noted(check(0, parts, digest)
-                .or(() -> tryRecord(new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life))));
+        SubmissionReply reply =
+                close(0, parts, digest, new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life));
         if (state.hasLostEvents() && life == 0) {
             // It was lost as a whole, and has the tokens that it had.
             endIfRenumbered(wallMillis);
@@ -107,8 +109,7 @@ final class Submission {
             return new SubmissionReply.Refused("extension " + sequence + " came before extension "
                     + (state.submission().lastExtension() + 1) + "; send it again");
         }
-        return noted(check(sequence, parts, digest)
-                .or(() -> tryRecord(new GraphEvent.GraphExtended(sequence, parts, digest))));
+        return close(sequence, parts, digest, new GraphEvent.GraphExtended(sequence, parts, digest));
     }
 
     /** A graph that failed although none of its tasks did gives the cause of its failure instead of the usual reason. */
@@ -118,21 +119,25 @@ final class Submission {
         return new SubmissionReply.Refused(failedItself ? "the graph has failed: " + state.message() : usual);
     }
 
-    private SubmissionReply noted(Optional<String> refusal) {
-        refused = refusal.isPresent();
-        return SubmissionReply.of(refusal);
+    private SubmissionReply close(long sequence, int parts, long digest, GraphEvent event) {
+        SubmissionReply reply = check(sequence, parts, digest).orElseGet(() -> SubmissionReply.of(tryRecord(event)));
+        refused = reply instanceof SubmissionReply.Refused;
+        return reply;
     }
 
-    private Optional<String> check(long sequence, int parts, long digest) {
+    private Optional<SubmissionReply> check(long sequence, int parts, long digest) {
         int arrived = state.submission().partsSequence() == sequence
                 ? state.submission().parts().size()
                 : 0;
         if (parts != arrived) {
-            return Optional.of("of " + parts + " parts " + arrived + " have arrived; send the graph again");
+            return Optional.of(new SubmissionReply.Refused(
+                    "of " + parts + " parts " + arrived + " have arrived; send the graph again"));
         }
         return SegmentCodec.digest(SegmentCodec.join(state.submission().parts())) == digest
                 ? Optional.empty()
-                : Optional.of(SegmentCodec.MIXED_PARTS);
+                : Optional.of(new SubmissionReply.Refused(
+                        "the parts do not have the digest that was announced; send the graph again",
+                        Attributes.NONE.with(AttributeKeys.MIXED_PARTS, true)));
     }
 
     /** Facts are applied as they are decided; a segment that does not fit the graph changes nothing and is refused. */

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.api.Attributes;
 import java.util.Optional;
 
 /** What a client is told that has sent the last part of a submission or an extension. */
@@ -12,7 +13,11 @@ public sealed interface SubmissionReply {
     record Wanted(int part) implements SubmissionReply {}
 
     /** It cannot be taken; nothing has changed. */
-    record Refused(String why) implements SubmissionReply {}
+    record Refused(String why, Attributes attributes) implements SubmissionReply {
+        public Refused(String why) {
+            this(why, Attributes.NONE);
+        }
+    }
 
     SubmissionReply TAKEN = new Taken();
 

@@ -2,10 +2,13 @@ package io.akkord.core.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.packed.PackedWriter;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProgramCodeTest {
@@ -50,5 +53,39 @@ class ProgramCodeTest {
         graph.append(PLAIN);
         assertThat(SegmentComparison.refusal(graph, PLAIN, PLAIN.withProgram(PROGRAM)))
                 .isEmpty();
+    }
+
+    @Test
+    void belowVersionFourTheAttributesStandInTheTextThatOlderReleasesParse() {
+        ProgramCode program = new ProgramCode("", "too large", List.of())
+                .from(new Provenance("ada", "my.Main"))
+                .forQuery(new QueryLabel("q1", "plan", "select 1"))
+                .inTrace("00-ab")
+                .reading(3);
+        FormerFormats.Program former = new FormerFormats.Program(
+                "",
+                "Query q1 plan c2VsZWN0IDE=\ntoo large\nTrace context: 00-ab\nSubmitted by ada with my.Main",
+                List.of(new ProgramCode.ClassVersion("", 3)));
+
+        assertThat(FormerFormats.Program.of(program)).isEqualTo(former);
+        assertThat(FormerFormats.Program.of(program.reading(4))).isEqualTo(former);
+        assertThat(former.current()).isEqualTo(program);
+        assertThat(stored(program)).isEqualTo(program);
+    }
+
+    @Test
+    void anUnknownAttributeIsPassedOnAndNoTextIsMistakenForOne() {
+        Attributes later = new Attributes(Map.of("of-a-later-release", "7"));
+        ProgramCode program = new ProgramCode("", "bad jar\nSubmitted by eve with Other", List.of(), later).reading(4);
+
+        assertThat(stored(program)).isEqualTo(program);
+        assertThat(stored(program).provenance()).isEmpty();
+        assertThat(program.replacedBy("cd").inTrace("00-ab").attributes().values())
+                .containsAllEntriesOf(later.values());
+    }
+
+    private static ProgramCode stored(ProgramCode program) {
+        return SegmentCodec.decode(SegmentCodec.encode(PLAIN.withProgram(program)))
+                .program();
     }
 }

@@ -1,7 +1,6 @@
 package io.akkord.execution.code;
 
 import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ProgramClasses;
@@ -56,11 +55,11 @@ public final class WorkerCode {
     public synchronized GraphCode of(ProgramCode program) {
         InstalledCode installed = own.writing(program.readableVersion());
         ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
-        if (program.operationClasses().stream().allMatch(each -> isInstalled(each.name(), searched))) {
+        if (program.classes().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;
         }
         if (program.hash().isEmpty()) {
-            return installed.because("The program's code was not sent: " + QueryLine.strip(program.whyNotSent()));
+            return installed.because("The program's code was not sent: " + program.whyNotSent());
         }
         if (stores == null) {
             return installed.because(

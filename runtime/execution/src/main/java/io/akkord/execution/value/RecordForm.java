@@ -1,6 +1,9 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Attributes;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.Added;
+import io.akkord.core.graph.FormerFormats;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Members;
@@ -73,7 +76,7 @@ final class RecordForm {
         int released = components.length;
         while (released > 0
                 && members.isOfLibrary()
-                && declared[released - 1] == Optional.class
+                && (declared[released - 1] == Optional.class || declared[released - 1] == Attributes.class)
                 && components[released - 1].isAnnotationPresent(Added.class)) {
             released--;
         }
@@ -94,7 +97,7 @@ final class RecordForm {
             described[added] = TypeNames.describe(type, form.shapes[added]);
         }
         return (out, value) -> {
-            int added = form.addedIn(value);
+            int added = type == GraphStatus.class && !out.writesAttributes() ? 0 : form.addedIn(value);
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
             out.type(type, added == 0 ? type : described[added], described[added]);
@@ -118,6 +121,10 @@ final class RecordForm {
             added--;
         }
         return added;
+    }
+
+    private Object empty(int component) {
+        return declared[component] == Attributes.class ? Attributes.NONE : Optional.empty();
     }
 
     private void writeComponents(ValueWriter out, Object value, int count) {
@@ -161,7 +168,8 @@ final class RecordForm {
         RecordForm form = of(type);
         for (int added = 0; added < form.shapes.length - 1; added++) {
             if (form.shapes[added] == stored.shape()) {
-                return form.construct(form.readComponents(in, form.released() + added));
+                Object value = form.construct(form.readComponents(in, form.released() + added));
+                return value instanceof GraphStatus status ? FormerFormats.withAttributes(status) : value;
             }
         }
         Migration migration = in.migration(stored, form.members, stored.shape());
@@ -172,8 +180,7 @@ final class RecordForm {
     private @Nullable Object[] readComponents(ValueReader in, int count) {
         @Nullable Object[] values = new Object[declared.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] =
-                    i >= count ? Optional.empty() : CollectionCoercion.fit(declared[i], in.member(members), places, i);
+            values[i] = i >= count ? empty(i) : CollectionCoercion.fit(declared[i], in.member(members), places, i);
         }
         return values;
     }

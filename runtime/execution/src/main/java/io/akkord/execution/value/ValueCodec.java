@@ -136,7 +136,8 @@ public final class ValueCodec {
     }
 
     private ValueWriter withLayouts(ValueWriter out) {
-        return out.with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
+        return out.with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE)
+                .withAttributes(ClusterFeature.ATTRIBUTES.isIn(version));
     }
 
     /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */

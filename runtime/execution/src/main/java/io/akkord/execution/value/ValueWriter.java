@@ -62,6 +62,7 @@ final class ValueWriter implements ByteSink {
     private Layouts layouts = Layouts.NOWHERE;
     private @Nullable List<Layout> described;
     private int libraryDepth;
+    private boolean writesAttributes;
     private @Nullable Set<Class<?>> stateClasses;
     private @Nullable List<Object> types;
     private @Nullable List<Outline.Gap> gaps;
@@ -87,6 +88,16 @@ final class ValueWriter implements ByteSink {
     ValueWriter with(Layouts place) {
         layouts = place;
         return this;
+    }
+
+    ValueWriter withAttributes(boolean allowed) {
+        writesAttributes = allowed;
+        return this;
+    }
+
+    /** Whether every reader knows the attributes of a status. */
+    boolean writesAttributes() {
+        return writesAttributes;
     }
 
     /** See {@link ValueCodec#encodeState}. */

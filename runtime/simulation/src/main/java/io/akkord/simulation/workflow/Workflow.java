@@ -4,6 +4,7 @@ import io.akkord.api.Awaited;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.AwaitedCodec;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
@@ -42,7 +43,10 @@ public final class Workflow implements Tasks {
         this.programs = new Programs(dice);
         this.runNanos = runNanos;
         this.submitted = Steps.compile(
-                programs.outputs(), dice.chance(0.3) ? new ProgramCode("submitted", "", List.of()) : ProgramCode.NONE);
+                programs.outputs(),
+                dice.chance(0.3)
+                        ? new ProgramCode("submitted", "", List.of()).reading(ClusterVersion.NEWEST)
+                        : ProgramCode.NONE);
         growth.append(submitted);
     }
 

@@ -73,6 +73,7 @@ final class GraphTruth implements GraphView {
     String message = "";
     Optional<GraphEvent.GraphPassivated> passivation = Optional.empty();
     String pause = "";
+    long pausedMillis;
     long submittedMillis;
     long endedMillis;
 
@@ -216,6 +217,11 @@ final class GraphTruth implements GraphView {
     @Override
     public Optional<String> pause() {
         return pause.isEmpty() ? Optional.empty() : Optional.of(pause);
+    }
+
+    @Override
+    public long pausedMillis() {
+        return pausedMillis;
     }
 
     @Override

@@ -93,6 +93,9 @@ public interface GraphView extends Vertices {
     /** Who has paused the graph and why, for people; empty if it is not paused. */
     Optional<String> pause();
 
+    /** Returns when the present pause began. It means nothing for a graph that is not paused. */
+    long pausedMillis();
+
     /** Number of the last event. */
     long eventNumber();
 

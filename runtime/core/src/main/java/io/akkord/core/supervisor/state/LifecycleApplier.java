@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 
@@ -33,7 +32,8 @@ final class LifecycleApplier {
     }
 
     void paused(GraphEvent.GraphPaused paused) {
-        truth.pause = StatusPrefix.paused(paused.by(), paused.wallMillis())
+        truth.pausedMillis = paused.wallMillis();
+        truth.pause = "paused by " + paused.by() + " at " + StatusReport.toSecond(paused.wallMillis())
                 + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; akkord resume continues it";
     }
 

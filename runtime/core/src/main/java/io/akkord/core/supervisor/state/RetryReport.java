@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.admin.PendingTasks;
-import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.replay.RetryTable;
 import java.util.Comparator;
 import java.util.Objects;
@@ -54,17 +53,19 @@ public final class RetryReport {
         return UnicodeText.abbreviate(state.graph().key(task), KEY_CHARS, "…");
     }
 
+    /** Returns the task that has been failing longest. */
+    static Optional<PendingTasks.Retrying> longest(GraphView state) {
+        return state.retries().byTask().isEmpty()
+                ? Optional.empty()
+                : tasks(state).boxed().min(byAge(state)).map(task -> of(state, task));
+    }
+
     /** The beginning of the graph's status message; empty if no task is being retried. */
     public static Optional<String> message(GraphView state) {
-        if (state.retries().byTask().isEmpty()) {
-            return Optional.empty();
-        }
-        long count = tasks(state).count();
-        return tasks(state)
-                .boxed()
-                .min(byAge(state))
-                .map(task -> of(state, task))
-                .map(first -> StatusPrefix.retrying(first.sinceMillis()) + "task " + first.key() + " "
-                        + first.describe() + (count > 1 ? "; " + count + " tasks are being retried in all" : ""));
+        return longest(state).map(first -> {
+            long count = tasks(state).count();
+            return "retrying since " + StatusReport.toSecond(first.sinceMillis()) + ": task " + first.key() + " "
+                    + first.describe() + (count > 1 ? "; " + count + " tasks are being retried in all" : "");
+        });
     }
 }

@@ -84,6 +84,9 @@ final class SegmentApplier {
     private void add(NextSegment next) {
         GraphSegment segment = next.segment();
         truth.graph.append(segment);
+        if (segment.firstTask() == 0 && truth.graph.program().encodesAttributes()) {
+            truth.uses(ClusterFeature.ATTRIBUTES);
+        }
         if (truth.hasChoices()) {
             truth.uses(ClusterFeature.CHOICES);
         }

@@ -23,7 +23,10 @@ final class SnapshotCodec {
     /** As version 8, with the types of signals, the marks of calls, and retries. */
     static final int WITH_REPLAY = 9;
 
-    private static final int VERSION = WITH_REPLAY;
+    /** As version 9, with the cluster version of the graph and the time of its pause. */
+    static final int WITH_ATTRIBUTES = 10;
+
+    private static final int VERSION = WITH_ATTRIBUTES;
 
     /** As version 7, with waits, a schedule and passivation in its {@link SnapshotTail}. */
     static final int WITH_WAITS = 8;
@@ -64,6 +67,9 @@ final class SnapshotCodec {
 
     /** The oldest version that can hold the state. */
     private static int versionOf(GraphTruth truth) {
+        if (ClusterFeature.ATTRIBUTES.isIn(truth.version)) {
+            return WITH_ATTRIBUTES;
+        }
         if (ClusterFeature.CHECKED_REPLAY.isIn(truth.version)) {
             return WITH_REPLAY;
         }

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
@@ -48,9 +49,12 @@ final class SnapshotTail {
             out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
             out.unsigned(truth.failures.contained.size());
             truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
-            if (!truth.pause.isEmpty() || !truth.retries.isEmpty()) {
+            if (version >= SnapshotCodec.WITH_ATTRIBUTES || !truth.pause.isEmpty() || !truth.retries.isEmpty()) {
                 truth.retries.writeRestTo(out.text(truth.pause));
             }
+        }
+        if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
+            out.unsigned(truth.version).signed(truth.pausedMillis);
         }
     }
 
@@ -116,6 +120,12 @@ final class SnapshotTail {
                 truth.pause = in.text();
                 truth.retries.readRestFrom(in);
             }
+        }
+        if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
+            truth.version = in.unsignedInt();
+            truth.pausedMillis = in.signed();
+        } else {
+            truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);
         }
     }
 

@@ -1,8 +1,10 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,21 @@ public final class StatusReport {
                 state.counts().attemptsLost(),
                 state.isBegun() || state.isEnded() ? state.epoch() : 0,
                 liveWorkers,
-                message);
+                message,
+                attributes(state));
+    }
+
+    private static Attributes attributes(GraphView state) {
+        if (state.pause().isPresent() && !state.isEnded()) {
+            return Attributes.NONE.with(GraphStatus.PAUSED_SINCE, toSecond(state.pausedMillis()));
+        }
+        return RetryReport.longest(state)
+                .map(task -> Attributes.NONE.with(GraphStatus.RETRYING_SINCE, toSecond(task.sinceMillis())))
+                .orElse(Attributes.NONE);
+    }
+
+    static Instant toSecond(long millis) {
+        return Instant.ofEpochSecond(millis / 1000);
     }
 
     /**

@@ -5,7 +5,6 @@ import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.state.WorkerTable;
@@ -51,7 +50,7 @@ public final class Summaries {
         return new ListedGraph.Details(
                 state.isSubmitted() ? state.submittedMillis() : 0,
                 (int) failed,
-                QueryLine.of(state.graph()).map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
+                state.graph().program().query().map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
     }
 
     /** Empty while the graph has no task, or if its client has not said. */

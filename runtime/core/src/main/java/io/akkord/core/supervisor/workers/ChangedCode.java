@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.workers;
 
-import io.akkord.core.await.UnbegunGraphs;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
@@ -32,7 +31,6 @@ import java.util.stream.IntStream;
 public final class ChangedCode {
 
     private static final int NAMED = 5;
-    private static final String NOTHING_TO_ACCEPT = "there is nothing to accept";
 
     private final GraphView state;
     private final WorkerSessions sessions;
@@ -99,7 +97,12 @@ public final class ChangedCode {
         return changedCode()
                 .or(() -> MissingInstances.message(state, sessions, rowsOf(inTheWay)))
                 .or(() -> UnusableCode.message(sessions, inTheWay))
-                .map(text -> hasBegun() ? text : UnbegunGraphs.message(text));
+                .map(text -> hasBegun() ? text : text + ". No operation of the graph has run yet");
+    }
+
+    /** Whether the graph waits for code before any of its operations has run. */
+    public boolean blocksFirstOperation() {
+        return message().isPresent() && !hasBegun();
     }
 
     /** It advises to accept the change only if that would not be refused. */
@@ -188,9 +191,9 @@ public final class ChangedCode {
         return refusal;
     }
 
-    /** Whether a refusal says that no change is known. Workers are asked then, so a later request may be taken. */
-    public static boolean isNothingToAccept(String refusal) {
-        return refusal.contains(NOTHING_TO_ACCEPT);
+    /** Whether a worker has reported changed code for an operation that still has to run. */
+    public boolean isChangeKnown() {
+        return !changes().isEmpty();
     }
 
     /** Follows each dispatch; whether it has accepted a change, so that further tasks can be dispatched. */
@@ -235,7 +238,7 @@ public final class ChangedCode {
     private Optional<String> refusal(Map<Integer, NavigableSet<Long>> changes) {
         return changes.isEmpty()
                 ? Optional.of("no registered worker has changed code for an operation that the graph still has to run; "
-                        + NOTHING_TO_ACCEPT)
+                        + "there is nothing to accept")
                 : changes.entrySet().stream()
                         .flatMap(each -> refusal(state.graph().operationAt(each.getKey()), each.getValue()).stream())
                         .findFirst();

@@ -8,12 +8,19 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.SchedulerBench;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphState;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SummariesTest {
 
@@ -72,5 +79,23 @@ class SummariesTest {
         assertThat(summary().provenance()).contains(new Provenance("Ada with L?", "my.Main"));
         assertThat(program.whyNotSent()).isEqualTo("two\nlines with more");
         assertThat(ProgramCode.NONE.provenance()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theTimeOfAPauseIsAnAttributeThatASnapshotKeeps(int version) {
+        GraphState state = new GraphState();
+        byte[] segment = SegmentCodec.encode(SchedulerBench.segment(0, new int[][] {NONE}, NONE, TaskOptions.DEFAULT)
+                .withProgram(ProgramCode.NONE.reading(version)));
+        state.apply(new GraphEvent.GraphPart(0, 0, segment));
+        state.apply(new GraphEvent.GraphSubmitted(1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, 1, 0));
+        state.apply(new GraphEvent.GraphPaused("Ada Lovelace", "outage", 60_500));
+
+        GraphStatus status = GraphState.fromSnapshot(state.toSnapshot()).status(GraphId.of("g"), 0);
+
+        assertThat(status.attribute(GraphStatus.PAUSED_SINCE)).contains(Instant.ofEpochSecond(60));
+        assertThat(FormerFormats.withAttributes(status))
+                .as("a client of 0.3 finds the same in the message")
+                .isEqualTo(status);
     }
 }

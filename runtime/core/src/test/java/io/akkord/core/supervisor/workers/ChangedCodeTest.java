@@ -4,7 +4,7 @@ import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphId;
-import io.akkord.core.await.UnbegunGraphs;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
@@ -176,7 +176,10 @@ class ChangedCodeTest {
 
         assertThat(bench.view().counts().failed()).isZero();
         assertThat(message()).get().asString().contains("is missing on");
-        assertThat(UnbegunGraphs.isOne(bench.scheduler.status(new GraphId("g"))))
+        assertThat(bench.scheduler
+                        .status(new GraphId("g"))
+                        .attribute(AttributeKeys.REPLACEABLE)
+                        .orElse(false))
                 .isFalse();
     }
 

@@ -12,8 +12,8 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.PendingTasks;
-import io.akkord.core.admin.StatusPrefix;
-import io.akkord.core.supervisor.workers.ChangedCode;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.attribute.RefusalException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,9 +38,9 @@ public final class GraphActions {
             if (graph.status().state() == GraphStatus.State.FAILED) {
                 return resumeFailed().prepare(operator, graph);
             }
-            require(!StatusPrefix.isPaused(graph.status()), graph, "is paused; resume it first");
+            require(graph.status().attribute(GraphStatus.PAUSED_SINCE).isEmpty(), graph, "is paused; resume it first");
             require(
-                    StatusPrefix.retryingSince(graph.status()).isPresent(),
+                    graph.status().attribute(GraphStatus.RETRYING_SINCE).isPresent(),
                     graph,
                     "is " + graph.word() + ", and has nothing to retry");
             return () -> operator.admin().requests().retryNow(id, operator.name());
@@ -77,7 +77,7 @@ public final class GraphActions {
         return (operator, graph) -> {
             requireOpen(graph);
             requireNoRound(graph);
-            require(!StatusPrefix.isPaused(graph.status()), graph, "is already paused");
+            require(graph.status().attribute(GraphStatus.PAUSED_SINCE).isEmpty(), graph, "is already paused");
             return () -> operator.admin().requests().pause(graph.status().id(), operator.name(), reason);
         };
     }
@@ -85,7 +85,10 @@ public final class GraphActions {
     /** Ends a {@link #pause}. */
     public static GraphAction resume() {
         return (operator, graph) -> {
-            require(StatusPrefix.isPaused(graph.status()), graph, "was not paused by an operator");
+            require(
+                    graph.status().attribute(GraphStatus.PAUSED_SINCE).isPresent(),
+                    graph,
+                    "was not paused by an operator");
             return () -> operator.admin().requests().unpause(graph.status().id(), operator.name());
         };
     }
@@ -120,7 +123,9 @@ public final class GraphActions {
     }
 
     private static boolean isUnchanged(Throwable refusal) {
-        return ChangedCode.isNothingToAccept(String.valueOf(refusal.getMessage()));
+        return RefusalException.attributesOf(refusal)
+                .get(AttributeKeys.NOTHING_TO_ACCEPT)
+                .orElse(false);
     }
 
     /**
@@ -169,7 +174,7 @@ public final class GraphActions {
                 !types.isEmpty(),
                 graph,
                 "does not wait for the signal \"" + name + "\"" + (others.isEmpty() ? "" : ", but for: " + others)
-                        + (StatusPrefix.isPaused(graph.status())
+                        + (graph.status().attribute(GraphStatus.PAUSED_SINCE).isPresent()
                                 ? ". It is paused, and may have received that signal already"
                                 : "")
                         + ". To send the signal before the graph waits for it, specify the type of its value");

@@ -8,7 +8,6 @@ import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.action.Operator;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.core.admin.StatusPrefix;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -107,7 +106,9 @@ public final class ResumeCommand implements Callable<Integer> {
             if (divergence != null && !status.state().isFinal()) {
                 status = Answers.of(access.session().attach(id).resolveDivergence(divergence.resolution(), user));
             }
-            if (!acceptChanged && divergence == null && StatusPrefix.isPaused(status)) {
+            if (!acceptChanged
+                    && divergence == null
+                    && status.attribute(GraphStatus.PAUSED_SINCE).isPresent()) {
                 status = access.admin().requests().unpause(id, user);
             }
             StatusView.print(status, target.cluster.json(), context.terminal());

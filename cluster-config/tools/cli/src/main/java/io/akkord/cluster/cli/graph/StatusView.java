@@ -17,7 +17,12 @@ public final class StatusView {
     }
 
     static Json json(GraphStatus status) {
-        return counts(status).put("workers", status.workers()).put("message", status.message());
+        Json attributes = Json.object();
+        status.attributes().values().forEach(attributes::put);
+        return counts(status)
+                .put("workers", status.workers())
+                .put("message", status.message())
+                .put("attributes", attributes);
     }
 
     /** What the journal alone can tell. */

@@ -3,7 +3,6 @@ package io.akkord.cluster.console.page;
 import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.Summaries;
 import java.util.Locale;
@@ -58,7 +57,7 @@ enum Question {
                 .put("stream", StandingGraphs.streamOf(run.id().value()));
         Summaries.provenance(state)
                 .ifPresent(from -> json.put("owner", from.owner()).put("program", from.program()));
-        QueryLine.of(state.graph()).ifPresent(label -> json.put("query", Search.json(label)));
+        state.graph().program().query().ifPresent(label -> json.put("query", Search.json(label)));
         return json;
     }
 }

@@ -1,0 +1,111 @@
+package io.akkord.actors.serialization;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.link.MessageCodec;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.Attributes;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.ListedGraph;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.name.RestingGraph;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.persistence.index.IndexCodec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An attribute of a later release passes through every encoding, and readers of release 0.3 get what they understand. */
+class AttributesInTransitTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Attributes.Key<Integer> LATER = new Attributes.Key<>("of-a-later-release", Integer::valueOf);
+    private static final Attributes PAUSED = Attributes.NONE.with(GraphStatus.PAUSED_SINCE, Instant.ofEpochSecond(60));
+    private static final GraphStatus STATUS = new GraphStatus(
+            GraphId.of("g"),
+            GraphStatus.State.RUNNING,
+            1,
+            0,
+            0,
+            0,
+            0,
+            0,
+            1,
+            0,
+            Optional.of("paused by Ada Lovelace at 1970-01-01T00:01:00Z; akkord resume continues it"),
+            PAUSED.with(LATER, 7));
+
+    @Test
+    void onlyAnAskerThatStatesItsVersionGetsTheEncodingWithAttributes() {
+        ActorSystem<Void> client = ActorSystem.create(Behaviors.empty(), "akkord");
+        ActorSystem<GraphCommand.GetStatus> node = ActorSystem.create(
+                Behaviors.receiveMessage(get -> {
+                    Replies.send(get.replyTo(), new ClientReply.Status(STATUS));
+                    return Behaviors.same();
+                }),
+                "akkord");
+        try {
+            ActorRef<GraphCommand> supervisor = ActorRefResolver.get(client).resolveActorRef(node.address() + "/user");
+
+            assertThat(Replies.<ClientReply>ask(
+                            client, self -> supervisor.tell(new GraphCommand.GetStatus(self)), PATIENCE))
+                    .succeedsWithin(PATIENCE)
+                    .isEqualTo(new ClientReply.Status(STATUS));
+            assertThat(AskPattern.<GraphCommand, ClientReply>ask(
+                            supervisor, GraphCommand.GetStatus::new, PATIENCE, client.scheduler()))
+                    .succeedsWithin(PATIENCE)
+                    .isEqualTo(new ClientReply.Status(STATUS.withAttributes(PAUSED)));
+        } finally {
+            client.terminate();
+            node.terminate();
+        }
+    }
+
+    @Test
+    void aWorkerGetsAllAttributesOfASubmission() {
+        ProgramCode program =
+                new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7)).reading(ClusterVersion.NEWEST);
+        MessageCodec<ToWorker> codec = new MessageCodec<>(ToWorker.class);
+
+        ToWorker read = codec.decode(
+                codec.encode(new ToWorker.DefineOperations(0, List.of(OperationSpec.GATHERING.withProgram(program)))));
+
+        assertThat(((ToWorker.DefineOperations) read).operations().get(0).program())
+                .isEqualTo(program);
+    }
+
+    @Test
+    void theIndexKeepsAllAttributesOfAStatus() {
+        RestingGraph graph = new RestingGraph(STATUS, 1, 0, Optional.empty(), ListedGraph.Details.UNKNOWN);
+
+        assertThat(IndexCodec.resting(STATUS.id(), IndexCodec.encode(graph))).contains(graph);
+    }
+
+    @Test
+    void aStatusThatIsAResultHasTheFormerBytesInAGraphOfVersionThree() {
+        ValueCodec former = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(3);
+        ValueCodec present = former.forCluster(ClusterVersion.NEWEST);
+
+        assertThat(HexFormat.of().formatHex(former.encode(STATUS, "status")))
+                .isEqualTo("310019696f2e616b6b6f72642e6170692e47726170685374617475735593fdb9310015696f2e616b6b6f7264"
+                        + "2e6170692e47726170684964a076e3db0a016730001f696f2e616b6b6f72642e6170692e4772617068537461"
+                        + "747573245374617465000000000752554e4e494e4706020600060006000600060007020600270a4a70617573"
+                        + "656420627920416461204c6f76656c61636520617420313937302d30312d30315430303a30313a30305a3b20"
+                        + "616b6b6f726420726573756d6520636f6e74696e756573206974");
+        assertThat(present.decode(former.encode(STATUS, "status"))).isEqualTo(STATUS.withAttributes(PAUSED));
+        assertThat(present.decode(present.encode(STATUS, "status"))).isEqualTo(STATUS);
+    }
+}

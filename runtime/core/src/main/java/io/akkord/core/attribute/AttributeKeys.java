@@ -1,0 +1,36 @@
+package io.akkord.core.attribute;
+
+import io.akkord.api.Attributes.Key;
+
+/** Lists the attributes of submissions, statuses and refusals that are not public. */
+public final class AttributeKeys {
+
+    /** The cluster version that the client of a submission reads. It is not set for the oldest one. */
+    public static final Key<Integer> READER_VERSION = new Key<>("reader-version", Integer::valueOf);
+
+    public static final Key<String> OWNER = text("owner");
+    public static final Key<String> PROGRAM = text("program");
+    public static final Key<String> TRACE_CONTEXT = text("trace-context");
+    public static final Key<String> QUERY_ID = text("query-id");
+    public static final Key<String> QUERY_STEP = text("query-step");
+    public static final Key<String> QUERY_TEXT = text("query-text");
+
+    /** The graph waits for code, has run no operation and holds no signal, so another graph can take its place. */
+    public static final Key<Boolean> REPLACEABLE = flag("replaceable");
+
+    /** A submission was refused because its parts came from two clients, so it can be sent again. */
+    public static final Key<Boolean> MIXED_PARTS = flag("mixed-parts");
+
+    /** No changed code is known that could be accepted. Workers are asked then, so a later request may succeed. */
+    public static final Key<Boolean> NOTHING_TO_ACCEPT = flag("nothing-to-accept");
+
+    private AttributeKeys() {}
+
+    private static Key<String> text(String name) {
+        return new Key<>(name, text -> text);
+    }
+
+    private static Key<Boolean> flag(String name) {
+        return new Key<>(name, Boolean::valueOf);
+    }
+}

@@ -1,0 +1,64 @@
+package io.akkord.core.graph;
+
+import io.akkord.api.Attributes;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.compat.Hindrance;
+import io.akkord.core.compat.MessageAttributes;
+import io.akkord.core.graph.ProgramCode.ClassVersion;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts between attributes and the formats without {@link ClusterFeature#ATTRIBUTES}. Only codecs need it. */
+public final class FormerFormats {
+    private FormerFormats() {}
+
+    /**
+     * A {@link ProgramCode} in the former format. Most attributes are part of the hindrance, and the version of the reader is
+     * the fingerprint of a class without a name.
+     */
+    public record Program(String hash, String hindrance, List<ClassVersion> classes) {
+
+        /** An older client may submit the program again, so it must not name a version that this client cannot read. */
+        public static Program of(ProgramCode code) {
+            List<ClassVersion> classes = new ArrayList<>(code.classes());
+            code.attributes()
+                    .get(AttributeKeys.READER_VERSION)
+                    .map(version -> Math.min(version, ClusterFeature.ATTRIBUTES.version() - 1))
+                    .ifPresent(version -> classes.add(new ClassVersion("", version)));
+            return new Program(code.hash(), new Hindrance(code.whyNotSent(), code.attributes()).text(), classes);
+        }
+
+        public ProgramCode current() {
+            Hindrance parsed = Hindrance.parse(hindrance);
+            List<ClassVersion> named =
+                    classes.stream().filter(each -> !each.name().isEmpty()).toList();
+            int version = classes.stream()
+                    .filter(each -> each.name().isEmpty())
+                    .mapToInt(each -> (int) each.fingerprint())
+                    .findFirst()
+                    .orElse(ClusterVersion.OLDEST);
+            return new ProgramCode(hash, parsed.whyNotSent(), named, parsed.attributes()).reading(version);
+        }
+    }
+
+    /** Completes a status that was stored or sent without its attributes. */
+    public static GraphStatus withAttributes(GraphStatus status) {
+        return status.withAttributes(
+                MessageAttributes.ofStatus(status.state(), status.message().orElse("")));
+    }
+
+    /** Returns the time of a pause of which a snapshot has only the message. */
+    public static long pausedMillis(String message) {
+        return MessageAttributes.ofStatus(GraphStatus.State.RUNNING, message)
+                .get(GraphStatus.PAUSED_SINCE)
+                .map(Instant::toEpochMilli)
+                .orElse(0L);
+    }
+
+    public static Attributes ofRefusal(String message) {
+        return MessageAttributes.ofRefusal(message);
+    }
+}
