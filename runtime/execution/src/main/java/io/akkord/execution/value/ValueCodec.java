@@ -137,7 +137,8 @@ public final class ValueCodec {
 
     private ValueWriter withLayouts(ValueWriter out) {
         return out.forCluster(graphVersion())
-                .with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
+                .with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE)
+                .withAttributes(ClusterFeature.ATTRIBUTES.isIn(version));
     }
 
     /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */
