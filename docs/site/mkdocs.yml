@@ -142,6 +142,7 @@ nav:
       - reference/commands.md
       - reference/sample-commands.md
       - reference/settings.md
+      - reference/compatibility.md
       - reference/glossary.md
       - failure-model.md
       - performance.md

@@ -1,7 +1,9 @@
 package io.akkord.samples.released;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.akkord.api.Experimental;
 import io.akkord.api.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -83,15 +85,24 @@ public final class PublicSurface {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
     }
 
-    private static void describe(Class<?> type, Collection<String> lines) {
+    private static boolean isExperimental(Class<?> type) {
+        return type.isAnnotationPresent(Experimental.class)
+                || (type.getEnclosingClass() != null && isExperimental(type.getEnclosingClass()));
+    }
+
+    static void describe(Class<?> type, Collection<String> lines) {
+        if (isExperimental(type)) {
+            return;
+        }
         String name = type.getName();
         lines.add(name + ": " + type.toGenericString().replaceAll(FREE, "").replace(" " + name, ""));
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
-                .filter(each -> each != Object.class && isReachable(each))
+                .filter(each -> each != Object.class && isReachable(each) && !isExperimental(each))
                 .forEach(each -> lines.add(name + ": is a " + each.getName()));
         members(type)
                 .filter(member -> isOpen(member.getModifiers()) && !member.isSynthetic())
                 .filter(member -> !OF_EVERY_OBJECT.contains(member.getName()))
+                .filter(member -> !((AnnotatedElement) member).isAnnotationPresent(Experimental.class))
                 .map(PublicSurface::signature)
                 .filter(signature -> OURS.matcher(signature).results().allMatch(each -> isReleased(each.group())))
                 .forEach(signature -> lines.add(name + ": " + signature));

@@ -109,7 +109,7 @@ class ModelsTest {
     void aModelOfImagesKeepsHowTheyAreDescribed() {
         Rows pixels = Rows.of(12, 768, new SplittableRandom(1).doubles(12 * 768).toArray());
         Model model = trained(
-                Prepare.steps(Prepare.imageFeatures(new Feature.Histogram(4), Feature.Hog.USUAL)),
+                Prepare.steps(Prepare.imageFeatures(new Feature.Histogram(4), Feature.Hog.DEFAULT)),
                 Layout.ofShape(3, 16, 16),
                 pixels);
 

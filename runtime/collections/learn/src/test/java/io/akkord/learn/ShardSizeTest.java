@@ -9,6 +9,7 @@ import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // the deprecated names must keep working
 class ShardSizeTest {
 
     private static final long BYTES = 1 << 20;

@@ -64,7 +64,12 @@ public final class StreamOptions {
         return with(draft -> draft.lanes = parallelism);
     }
 
-    /** Sets the parallelism. This method is an older name for {@link #withParallelism}. */
+    /**
+     * Sets the parallelism.
+     *
+     * @deprecated Use {@link #withParallelism}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public StreamOptions withLanes(int lanes) {
         return withParallelism(lanes);
     }
@@ -102,7 +107,12 @@ public final class StreamOptions {
         return with(draft -> draft.latenessMillis = Millis.of("the maximum out-of-orderness", allowed, 0));
     }
 
-    /** Sets the maximum out-of-orderness. This method is an older name for {@link #withMaxOutOfOrderness}. */
+    /**
+     * Sets the maximum out-of-orderness.
+     *
+     * @deprecated Use {@link #withMaxOutOfOrderness}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public StreamOptions withLateness(Duration allowed) {
         return withMaxOutOfOrderness(allowed);
     }
@@ -150,7 +160,12 @@ public final class StreamOptions {
         return with(draft -> draft.aheadMillis = Millis.of("the maximum clock skew", most, 0));
     }
 
-    /** Sets the maximum clock skew. This method is an older name for {@link #withMaxClockSkew}. */
+    /**
+     * Sets the maximum clock skew.
+     *
+     * @deprecated Use {@link #withMaxClockSkew}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public StreamOptions withAhead(Duration most) {
         return withMaxClockSkew(most);
     }
@@ -267,7 +282,12 @@ public final class StreamOptions {
         return with(draft -> draft.aside = Optional.of(sink));
     }
 
-    /** Sets the dead letter sink. This method is an older name for {@link #withDeadLetterSink}. */
+    /**
+     * Sets the dead letter sink.
+     *
+     * @deprecated Use {@link #withDeadLetterSink}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public StreamOptions settingAside(Sink<? super SetAside> sink) {
         return withDeadLetterSink(sink);
     }

@@ -55,7 +55,7 @@ public class PoisonTest extends StreamFixture {
                 .keyBy(Click::user)
                 .reduce(SECONDS, PoisonTest::picky, Long::sum)
                 .map(Window::value)
-                .start("s", sink, TO_THE_END.skippingPoison().settingAside(aside))
+                .start("s", sink, TO_THE_END.skippingPoison().withDeadLetterSink(aside))
                 .await();
 
         assertThat(sink.records()).containsExactly(5L);
@@ -75,7 +75,7 @@ public class PoisonTest extends StreamFixture {
         StreamHandle stream = clicks(folder)
                 .keyBy(Click::user)
                 .reduce(SECONDS, PoisonTest::picky, Long::sum)
-                .start("s", sink, TO_THE_END.withLateness(Duration.ofSeconds(2)));
+                .start("s", sink, TO_THE_END.withMaxOutOfOrderness(Duration.ofSeconds(2)));
 
         assertThatThrownBy(stream::await).hasMessageContainingAll("0.jsonl, offset", "unlucky", "skippingPoison");
         assertThat(stream.status().state()).isEqualTo(StreamStatus.State.FAILED);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 public class RewindTest extends StreamFixture {
 
     private static final int CLICKS = 2_000;
-    private static final StreamOptions OPTIONS = TO_THE_END.withLateness(Duration.ofSeconds(2));
+    private static final StreamOptions OPTIONS = TO_THE_END.withMaxOutOfOrderness(Duration.ofSeconds(2));
 
     /** Two files with a click a second, out of order by more than is allowed. */
     private Folder clicks() throws IOException {

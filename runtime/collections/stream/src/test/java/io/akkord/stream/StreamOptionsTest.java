@@ -28,6 +28,7 @@ class StreamOptionsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // the deprecated names must keep working
     void theEarlierNamesMeanTheSame() {
         StreamOptions earlier = DEFAULT.withLanes(7)
                 .withLateness(Duration.ofSeconds(2))

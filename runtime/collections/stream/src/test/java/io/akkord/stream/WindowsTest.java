@@ -102,7 +102,7 @@ public class WindowsTest extends StreamFixture {
     }
 
     private static StreamOptions options(int seed) {
-        return TO_THE_END.withLateness(Duration.ofMillis(LATENESS)).withLanes(1 + seed % 3);
+        return TO_THE_END.withMaxOutOfOrderness(Duration.ofMillis(LATENESS)).withParallelism(1 + seed % 3);
     }
 
     private RecordStream<Window<String, Long>> sums(Folder folder, Windows windows) {

@@ -53,7 +53,12 @@ public sealed interface Feature {
         /** Specifies cells of 8 x 8 pixels, blocks of 2 x 2 cells, and 9 orientations. */
         public static final Hog DEFAULT = new Hog(8, 2, 9);
 
-        /** Equals {@link #DEFAULT}, which is the preferred name. */
+        /**
+         * The default parameters.
+         *
+         * @deprecated Use {@link #DEFAULT}, which is equivalent.
+         */
+        @Deprecated(since = "0.4")
         public static final Hog USUAL = DEFAULT;
 
         /** Creates a descriptor, requiring all parameters to be positive. */

@@ -41,8 +41,8 @@ class FeatureTest {
     @Test
     void brightnessChangesGradientsLittleAndBlocksAreOfLengthOne() {
         Raster raster = TestImages.of(64, 48, 3, 4);
-        float[] blocks = Feature.Hog.USUAL.of(raster);
-        float[] dim = Feature.Hog.USUAL.of(TestImages.apply(Kernel.java(), raster, new ImageStep.Brightness(0.6)));
+        float[] blocks = Feature.Hog.DEFAULT.of(raster);
+        float[] dim = Feature.Hog.DEFAULT.of(TestImages.apply(Kernel.java(), raster, new ImageStep.Brightness(0.6)));
         assertThat(blocks).hasSize(7 * 5 * 36);
         double product = 0;
         for (int i = 0; i < blocks.length; i++) {
@@ -77,7 +77,7 @@ class FeatureTest {
 
     @Test
     void whatCannotBeIsRefused() {
-        assertThatThrownBy(() -> Feature.Hog.USUAL.of(TestImages.of(15, 40, 1, 0)))
+        assertThatThrownBy(() -> Feature.Hog.DEFAULT.of(TestImages.of(15, 40, 1, 0)))
                 .hasMessageContaining("15x40, smaller than one block");
         assertThatThrownBy(() -> OrbFeatures.of(Kernel.java().of(TestImages.of(9, 9, 1, 0)), 5))
                 .isInstanceOf(ImageException.class)
@@ -90,6 +90,7 @@ class FeatureTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // the deprecated names must keep working
     void theDefaultHogKeepsItsEarlierName() {
         assertThat(Feature.Hog.DEFAULT).isEqualTo(new Feature.Hog(8, 2, 9)).isSameAs(Feature.Hog.USUAL);
     }

@@ -104,7 +104,12 @@ public record LogisticRegression(
         return new LogisticRegression(cost, tolerance, passes, bytes, UNSET_BYTES.explicit(bytes));
     }
 
-    /** Calls {@link #withShardBytes}, which is the preferred name. */
+    /**
+     * Returns a copy with the given shard size.
+     *
+     * @deprecated Use {@link #withShardBytes}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public LogisticRegression withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }

@@ -78,7 +78,12 @@ public record LinearSvm(
         return new LinearSvm(cost, epsilon, bytes, seed, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
-    /** Calls {@link #withShardBytes}, which is the preferred name. */
+    /**
+     * Returns a copy with the given shard size.
+     *
+     * @deprecated Use {@link #withShardBytes}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public LinearSvm withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }

@@ -142,7 +142,12 @@ public record Svm(
         return new Svm(solver, hasProbabilities, rows, seed, UNSET_ROWS.explicit(rows));
     }
 
-    /** Calls {@link #withShardRows}, which is the preferred name. */
+    /**
+     * Returns a copy with the given shard size.
+     *
+     * @deprecated Use {@link #withShardRows}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public Svm withPileRows(int rows) {
         return withShardRows(rows);
     }

@@ -198,7 +198,12 @@ public record Boosting(
                 explicitStretch);
     }
 
-    /** Calls {@link #withShardBytes}, which is the preferred name. */
+    /**
+     * Returns a copy with the given shard size.
+     *
+     * @deprecated Use {@link #withShardBytes}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public Boosting withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }

@@ -147,7 +147,12 @@ public record Forest(
         return new Forest(trees, growth, bytes, seed, leaves, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
-    /** Calls {@link #withShardBytes}, which is the preferred name. */
+    /**
+     * Returns a copy with the given shard size.
+     *
+     * @deprecated Use {@link #withShardBytes}, which is equivalent.
+     */
+    @Deprecated(since = "0.4")
     public Forest withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }

@@ -92,7 +92,7 @@ class LinearTest {
                 fit(learner, Made.classes(session, ROWS, 1, Trials::thirds)).coefficients();
 
         for (int partitions : new int[] {3, 101}) {
-            assertThat(fit(learner.withPileBytes(1024), Made.classes(session, ROWS, partitions, Trials::thirds))
+            assertThat(fit(learner.withShardBytes(1024), Made.classes(session, ROWS, partitions, Trials::thirds))
                             .coefficients())
                     .containsExactly(inOneTask, within(1e-5));
         }
@@ -151,7 +151,8 @@ class LinearTest {
                 Made.classes(session, rows, 1, Trials::thirds))) {
             Examples all = session.compute(plain.whole()).weighted(weights);
             boolean hasClasses = plain.target().hasClasses();
-            Learner learner = hasClasses ? LogisticRegression.ofCost(2).withPileBytes(1024) : LinearRegression.ridge(3);
+            Learner learner =
+                    hasClasses ? LogisticRegression.ofCost(2).withShardBytes(1024) : LinearRegression.ridge(3);
             String saved = Models.save(
                     fit(learner, Made.of(session, plain.target(), all, 3)),
                     folder.resolve("model" + ours.size()).toString());

@@ -57,7 +57,7 @@ class SvmTest {
         Dataset data = Made.classes(session, ROWS, 3, Trials::thirds);
         Model exact = fit(Svm.rbf(), data);
 
-        Model cascade = fit(Svm.rbf().withPileRows(50), data);
+        Model cascade = fit(Svm.rbf().withShardRows(50), data);
 
         assertThat(Trials.accuracy(exact, OTHERS, Trials::thirds)).isGreaterThan(0.9);
         assertThat(agreement(
@@ -75,7 +75,7 @@ class SvmTest {
     @Test
     void aCascadeLearnsANumberAlsoWhereNoRowIsASupportVector() {
         Dataset data = Made.numbers(session, ROWS, 3, Trials::wave);
-        Svm cascade = Svm.rbf().withPileRows(200);
+        Svm cascade = Svm.rbf().withShardRows(200);
 
         assertThat(Trials.error(fit(cascade, data), OTHERS, Trials::wave)).isLessThan(0.1);
         assertThat(fit(cascade.withEpsilon(9), data).predict(OTHERS).values()[0])
@@ -87,7 +87,7 @@ class SvmTest {
         Function<double[], String> noisy =
                 row -> StableHash.spread(StableHash.of(row), 5) == 0 == row[0] > 0 ? "left" : "right";
         Dataset data = Made.classes(session, ROWS, 2, noisy);
-        Svm learner = Svm.rbf().withPileRows(300).withProbabilities();
+        Svm learner = Svm.rbf().withShardRows(300).withProbabilities();
 
         Model model = fit(learner, data);
 

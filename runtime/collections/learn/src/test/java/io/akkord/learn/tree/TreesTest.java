@@ -52,9 +52,9 @@ class TreesTest {
     static List<Learner> learners() {
         return List.of(
                 Forest.ofTrees(15),
-                Forest.ofTrees(15).withPileBytes(THIRD_OF_THE_BYTES),
+                Forest.ofTrees(15).withShardBytes(THIRD_OF_THE_BYTES),
                 Boosting.ofRounds(60),
-                Boosting.ofRounds(60).withPileBytes(THIRD_OF_THE_BYTES));
+                Boosting.ofRounds(60).withShardBytes(THIRD_OF_THE_BYTES));
     }
 
     private TreeModel fit(Learner learner, Dataset data) {
@@ -246,7 +246,7 @@ class TreesTest {
 
     @Test
     void aForestHasAsManyTreesAsWereAskedForAndNoneIsDeeper() {
-        Forest forest = Forest.ofTrees(37).withDepth(2).withPileBytes(THIRD_OF_THE_BYTES);
+        Forest forest = Forest.ofTrees(37).withDepth(2).withShardBytes(THIRD_OF_THE_BYTES);
 
         assertThat(fit(forest, Made.classes(session, ROWS, 1, Trials::disc)).trees())
                 .hasSize(37)
@@ -258,7 +258,7 @@ class TreesTest {
         Dataset data = Made.classes(session, ROWS, 1, Trials::disc);
 
         assertThatThrownBy(() ->
-                        Forest.ofTrees(2).withPileBytes(THIRD_OF_THE_BYTES).fit(data))
+                        Forest.ofTrees(2).withShardBytes(THIRD_OF_THE_BYTES).fit(data))
                 .isInstanceOf(LearnException.class)
                 .hasMessageContaining("give at least 3 trees");
     }
