@@ -4,6 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import io.akkord.api.Operation;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.naming.StableNames;
+import io.akkord.stream.plan.Head;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -89,7 +90,8 @@ final class StoredOperations {
         Shapes shapes = new Shapes();
         for (JavaClass each : Classes.ofLibraries()) {
             Class<?> type = each.reflect();
-            if (type.isRecord() && Operation.class.isAssignableFrom(type)) {
+            // Head cannot be sealed, because one of its kinds is in a compat package.
+            if (type.isRecord() && (Operation.class.isAssignableFrom(type) || Head.class.isAssignableFrom(type))) {
                 shapes.with(type);
             }
             for (Method method : type.getDeclaredMethods()) {
