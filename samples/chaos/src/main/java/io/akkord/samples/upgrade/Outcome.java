@@ -19,6 +19,8 @@ final class Outcome {
     private final List<String> wrong = new ArrayList<>();
     private final List<String> unreadable = new ArrayList<>();
     private final List<String> failedCommands = new ArrayList<>();
+    private final List<String> pairings = new ArrayList<>();
+    private final List<String> wrongPairings = new ArrayList<>();
     private Witness witness = Witness.NONE;
     private StreamCounts stream = StreamCounts.of(List.of());
     private boolean isStreamConverted;
@@ -62,6 +64,11 @@ final class Outcome {
         failedCommands.addAll(operator.failures());
     }
 
+    void addPairings(Pairings tried) {
+        pairings.addAll(tried.agreed());
+        wrongPairings.addAll(tried.violations());
+    }
+
     void addLogs() throws IOException {
         unreadable.addAll(Unreadable.in(layout.logs()));
     }
@@ -72,6 +79,7 @@ final class Outcome {
         failed.forEach(graph -> all.add("failed: " + graph));
         wrong.forEach(graph -> all.add("the result of " + graph + " is wrong"));
         all.addAll(failedCommands);
+        all.addAll(wrongPairings);
         if (!stream.isRight()) {
             all.add(stream.text());
         }
@@ -124,6 +132,7 @@ final class Outcome {
                 .put("doubledRecords", stream.doubled())
                 .put("wrongRecords", stream.wrong())
                 .put("streamConverted", isStreamConverted)
+                .put("pairings", pairings)
                 .put("commands", commands)
                 .put("refusedCommands", refusedCommands)
                 .put("failedCommands", failedCommands.size())

@@ -25,6 +25,7 @@ record Upgrade(Build former, Build newer, Layout layout, Operator operator, Dead
         Outcome outcome = new Outcome(former, newer, layout);
         try (PostgresServer server = PostgresServer.startWithoutSync()) {
             PostgresAccess database = createJournal(server);
+            Pairings pairings = new Pairings(this, database);
             try (MixedCluster cluster = new MixedCluster(former, layout);
                     Client ofFormer = new Client(former, jar, cluster.addresses(), layout);
                     Client ofNewer = new Client(newer, jar, cluster.addresses(), layout);
@@ -32,12 +33,16 @@ record Upgrade(Build former, Build newer, Layout layout, Operator operator, Dead
                 stream.start(cluster.addresses());
                 List<Client> clients = List.of(ofFormer, ofNewer);
                 Roll roll = new Roll(this, cluster, clients, stream);
+                pairings.run(former, cluster);
                 roll.run();
+                pairings.run(newer, cluster);
                 operator.expect(
                         former, "journal", "verify", "--conf", layout.conf().toString());
                 if (operator.hasCommand(newer, "upgrade")) {
                     roll.raiseVersion();
+                    pairings.run(newer, cluster);
                 }
+                outcome.addPairings(pairings);
                 stream.finish();
                 outcome.addStream(stream);
                 for (Client client : clients) {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The drill itself needs two builds: {@code .ci/upgrade} runs it. */
 class UpgradeCommandTest {
@@ -26,10 +28,11 @@ class UpgradeCommandTest {
         assertThat(folder).isEmptyDirectory();
     }
 
-    @Test
-    void theLoadCompilesAgainstThisBuild() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"UpgradeLoad", Pairings.PROGRAM})
+    void theProgramsCompileAgainstThisBuild(String program) throws IOException {
         try (JarFile jar = new JarFile(
-                CompiledProgram.jar(folder, "load.UpgradeLoad", CompiledProgram.source(Upgrade.class, "UpgradeLoad"))
+                CompiledProgram.jar(folder, "load." + program, CompiledProgram.source(Upgrade.class, program))
                         .toFile())) {
             String main = jar.getManifest().getMainAttributes().getValue("Main-Class");
 
