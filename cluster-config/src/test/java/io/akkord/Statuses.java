@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Waits for the states of graphs. */
-final class Statuses {
+public final class Statuses {
 
     private Statuses() {}
 
     /** The first status whose message contains a text. */
-    static String awaitMessage(GraphHandle<?> graph, String text) {
+    public static String awaitMessage(GraphHandle<?> graph, String text) {
         return await(graph, status -> status.message().orElse("").contains(text))
                 .message()
                 .orElseThrow();

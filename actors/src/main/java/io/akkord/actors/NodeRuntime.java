@@ -46,11 +46,14 @@ import io.akkord.actors.supervisor.SupersededEpochs;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.actors.worker.WorkerHost;
+import io.akkord.api.SettingsException;
 import io.akkord.core.message.Build;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.StoreMarker;
 import io.akkord.persistence.store.GraphIndex;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -99,6 +102,9 @@ public final class NodeRuntime implements AutoCloseable {
         before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
         this.versions = ClusterVersions.get(system);
         versions.announce();
+        if (before.isEmpty() && roles.contains(NodeSettings.COORDINATOR)) {
+            establishStore(settings);
+        }
         this.ownTransferServer =
                 host.isEmpty() && roles.contains(NodeSettings.COORDINATOR) ? serveCheckpoints(settings) : null;
         ActorRef<DirectoryCommand> directory = startDirectory();
@@ -150,8 +156,8 @@ public final class NodeRuntime implements AutoCloseable {
 
     private Environment environment(ActorRef<DirectoryCommand> directory, Optional<WorkerHost> host) {
         SupersededEpochs lives = new SupersededEpochs();
-        CheckpointOperations chores =
-                new CheckpointOperations(new CheckpointStore(settings.storage().checkpoints()), system);
+        CheckpointOperations chores = new CheckpointOperations(
+                CheckpointStore.ofNode(settings.storage().checkpoints()), system);
         return new Environment(
                 settings,
                 directory,
@@ -172,8 +178,16 @@ public final class NodeRuntime implements AutoCloseable {
                 }));
     }
 
+    private static void establishStore(NodeSettings settings) {
+        try {
+            StoreMarker.establish(settings.storage().checkpoints());
+        } catch (IOException e) {
+            throw new SettingsException("akkord.storage.checkpoints cannot be written: " + e);
+        }
+    }
+
     private static TransferServer serveCheckpoints(NodeSettings settings) {
-        CheckpointStore checkpoints = new CheckpointStore(settings.storage().checkpoints());
+        CheckpointStore checkpoints = CheckpointStore.ofNode(settings.storage().checkpoints());
         return TransferChannel.serve(settings.transfer(), new StoredResults(checkpoints));
     }
 

@@ -20,6 +20,7 @@ import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -47,7 +48,7 @@ final class ResultFetcher {
 
     /** The value of an output or a task with a key, once it has ended. */
     CompletionStage<@Nullable Object> result(GraphId id, String key) {
-        return result(id, key, AwakeClock.nanoTime());
+        return result(id, key, OptionalLong.empty());
     }
 
     /**
@@ -70,32 +71,33 @@ final class ResultFetcher {
                                 || reply instanceof ClientReply.ResultMissing
                                 || reply instanceof ClientReply.ResultFailed
                         ? result(id, key)
-                        : take(id, key, reply, AwakeClock.nanoTime()))
+                        : take(id, key, reply, OptionalLong.empty()))
                 .thenCompose(result -> result);
     }
 
-    private CompletionStage<@Nullable Object> result(GraphId id, String key, long since) {
+    private CompletionStage<@Nullable Object> result(GraphId id, String key, OptionalLong since) {
         return end(id, key).thenCompose(reply -> take(id, key, reply, since));
     }
 
-    private CompletionStage<@Nullable Object> take(GraphId id, String key, ClientReply reply, long since) {
-        return reply instanceof ClientReply.ResultAt at
-                ? fetch(id, key, at, AwakeClock.isOver(PATIENCE, since) ? 0 : since)
-                : value(id, reply);
+    private CompletionStage<@Nullable Object> take(GraphId id, String key, ClientReply reply, OptionalLong since) {
+        return reply instanceof ClientReply.ResultAt at ? fetch(id, key, at, since) : value(id, reply);
     }
 
-    /** Fetches; if that fails, asks again where the result is, unless {@code since} is 0. */
-    private CompletionStage<@Nullable Object> fetch(GraphId id, String key, ClientReply.ResultAt at, long since) {
+    /** Fetches; if that fails, asks again where the result is, for a while after the first failure at {@code since}. */
+    private CompletionStage<@Nullable Object> fetch(
+            GraphId id, String key, ClientReply.ResultAt at, OptionalLong since) {
         return transfer.fetch(at.host(), at.port(), at.graph(), at.task(), Intake.value(codec))
                 .<@Nullable Object>thenApply(Intake.Taken::value)
-                .exceptionallyCompose(error -> onFailedFetch(id, key, Results.causeOf(error), since));
+                .exceptionallyCompose(
+                        error -> onFailedFetch(id, key, Results.causeOf(error), since.orElseGet(AwakeClock::nanoTime)));
     }
 
     private CompletionStage<@Nullable Object> onFailedFetch(GraphId id, String key, Throwable error, long since) {
-        if (since == 0 || gateway.isClosed() || !(error instanceof TransferException)) {
+        if (AwakeClock.isOver(PATIENCE, since) || gateway.isClosed() || !(error instanceof TransferException)) {
             return CompletableFuture.failedFuture(error);
         }
-        return CompletableFuture.supplyAsync(() -> key, LATER).thenCompose(again -> result(id, again, since));
+        return CompletableFuture.supplyAsync(() -> key, LATER)
+                .thenCompose(again -> result(id, again, OptionalLong.of(since)));
     }
 
     private CompletionStage<@Nullable Object> value(GraphId id, ClientReply reply) {

@@ -12,9 +12,10 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;
-import io.akkord.persistence.checkpoint.BucketAwayException;
 import io.akkord.persistence.checkpoint.CheckpointException;
 import io.akkord.persistence.checkpoint.GivenValues;
+import io.akkord.persistence.checkpoint.StoreAwayException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -92,17 +93,18 @@ final class ResultImport extends CrossGraphRequest {
         }
     }
 
-    /** False while a bucket is away: the errand asks again. */
+    /** Returns false while the file cannot be read. The errand then asks again, and so learns if its graph was deleted. */
     private boolean hold(ClientReply.ResultStored stored) {
         try {
-            values.hold(number, wanted.graph(), stored.task(), stored.digest())
-                    .ifPresentOrElse(
-                            outcome::taken,
-                            () -> fail(
-                                    GraphNotFoundException.class,
-                                    WaitRules.named(wanted)
-                                            + " was deleted just now, or its file is damaged; compute it again"));
-        } catch (BucketAwayException e) {
+            Optional<Given> held = values.hold(number, wanted.graph(), stored.task(), stored.digest());
+            held.ifPresentOrElse(
+                    outcome::taken,
+                    () -> LOG.warn(
+                            "graph {} waits: the file of {} cannot be read; restore it, or delete that graph",
+                            values.graph(),
+                            WaitRules.named(wanted)));
+            return held.isPresent();
+        } catch (StoreAwayException e) {
             LOG.warn("graph {} waits: {}", values.graph(), e.getMessage());
             return false;
         } catch (CheckpointException e) {

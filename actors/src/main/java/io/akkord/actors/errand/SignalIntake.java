@@ -9,6 +9,7 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.checkpoint.GivenValues;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +19,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes the signals of one graph. A large value is stored first, so that the journal only names it. */
 final class SignalIntake {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SignalIntake.class);
 
     /** A value of more bytes is stored: the graph's state holds all others for good. */
     private static final int MOST_INLINE = 4096;
@@ -80,6 +85,12 @@ final class SignalIntake {
         int number = scheduler.waits().numberToStore();
         CompletionStage<Given> stored = CompletableFuture.supplyAsync(() -> store(number, signal, whole), disk);
         stored.whenComplete((given, error) -> supervisor.later(() -> {
+            if (error != null && Results.causeOf(error) instanceof StoreAwayException away) {
+                // A workflow would record a refusal. Without an answer, the sender repeats the signal.
+                LOG.warn("a signal to graph {} waits: {}", values.graph(), away.getMessage());
+                storing.remove(signal.id());
+                return;
+            }
             Optional<String> refusal = error == null
                     ? decide(signal, given)
                     : Optional.of("the value cannot be stored: " + Results.causeOf(error));

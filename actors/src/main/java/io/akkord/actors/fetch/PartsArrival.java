@@ -61,13 +61,13 @@ public final class PartsArrival {
         }
     }
 
-    public void readStored(int position) {
+    public List<ReceivedPart> readStored(int position) {
         try (TaskEnvironment.Binding bound = target.environment().bind(holds)) {
             ValueCodec codec = target.codec();
             List<EncodedSource> found = new StoredResults(target.checkpoints())
                     .parts(new GraphId(graph), tasks[position], parts[position])
-                    .orElseThrow(() -> new AkkordException("the checkpoint is damaged"));
-            keep(found.stream().map(part -> part.receive(codec)).toList(), position);
+                    .orElseThrow(() -> new AkkordException("the checkpoint store has no intact file for it"));
+            return found.stream().map(part -> part.receive(codec)).toList();
         }
     }
 

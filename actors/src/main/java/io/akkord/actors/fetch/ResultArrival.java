@@ -94,7 +94,7 @@ public final class ResultArrival implements AutoCloseable {
     private long load(ResultReader<Supplier<Long>> reader) {
         return target.checkpoints()
                 .read(new GraphId(graph), task, reader)
-                .orElseThrow(() -> new AkkordException("the checkpoint is damaged"))
+                .orElseThrow(() -> new AkkordException("the checkpoint store has no intact file for it"))
                 .get();
     }
 

@@ -12,6 +12,8 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
+import io.akkord.persistence.checkpoint.StoreMarker;
+import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +23,7 @@ public final class CodeReceiver {
 
     private final boolean allowed;
     private final SharedCode store;
+    private final StoreLocation place;
     private final SpaceGauge space;
     private final DirectConnections lines;
 
@@ -28,11 +31,9 @@ public final class CodeReceiver {
         this.lines = lines;
         this.allowed = settings.code().stores();
         this.store = BucketCode.orDirectory(settings, false);
+        this.place = settings.storage().checkpoints();
         this.space = SpaceGauge.of(
-                List.of(settings.storage()
-                        .checkpoints()
-                        .directory()
-                        .orElse(settings.code().kept())),
+                List.of(place.directory().orElse(settings.code().kept())),
                 settings.storage().limits());
     }
 
@@ -53,6 +54,7 @@ public final class CodeReceiver {
     }
 
     private ClientReply take(CodeStore.Part part) throws IOException {
+        StoreMarker.requireMounted(place);
         return space.isAtLeast(SpaceLevel.NO_ADMISSION)
                 ? new ClientReply.Refused(space.refusal())
                 : new ClientReply.PartTaken(store.take(part));

@@ -49,6 +49,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),
+            Map.entry(GraphCommand.DeclareLost.class, Action.DECLARE_LOST),
             Map.entry(GraphCommand.AcceptChanged.class, Action.ACCEPT_CODE));
 
     private Request(Action action, String target, ActorRef<?> asker) {

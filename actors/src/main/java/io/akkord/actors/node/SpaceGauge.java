@@ -5,7 +5,6 @@ import io.akkord.core.space.SpaceLimits;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,7 +14,6 @@ import java.util.function.LongSupplier;
 public final class SpaceGauge {
 
     private static final long FRESH_NANOS = 20_000_000;
-    private static final long PAUSE_MILLIS = 200;
 
     private final LongSupplier gauge;
     private final String where;
@@ -94,14 +92,8 @@ public final class SpaceGauge {
                 + " MiB (akkord.storage.pause-dispatch-below); free up disk space, and the graph resumes automatically";
     }
 
-    /**
-     * Waits until so many bytes can be written without coming near the end of the disk.
-     *
-     * @throws InterruptedException if the thread is interrupted meanwhile
-     */
-    public void awaitRoom(long bytes) throws InterruptedException {
-        while (gauge.getAsLong() - bytes < limits.dispatch() / 2) {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        }
+    /** Whether so many bytes can be written without coming near the end of the disk. */
+    public boolean hasRoom(long bytes) {
+        return gauge.getAsLong() - bytes >= limits.dispatch() / 2;
     }
 }

@@ -10,11 +10,13 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /**
@@ -46,6 +48,13 @@ public final class OperatorRequests {
     /** Starts the next tries of the tasks that are being retried without waiting for their back-off. */
     public GraphStatus retryNow(GraphId graph, String by) {
         return change(graph, asker -> new GraphCommand.RetryNow(by, asker));
+    }
+
+    /** Fails the tasks whose stored results the graph is waiting for. */
+    public GraphStatus declareLost(GraphId graph, String by) {
+        channel.require(ClusterFeature.STORE_WAITS);
+        long request = ThreadLocalRandom.current().nextLong();
+        return change(graph, asker -> new GraphCommand.DeclareLost(request, by, asker));
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.PauseGraph.class, name = "PauseGraph"),
     @JsonSubTypes.Type(value = GraphCommand.UnpauseGraph.class, name = "UnpauseGraph"),
     @JsonSubTypes.Type(value = GraphCommand.RetryNow.class, name = "RetryNow"),
+    @JsonSubTypes.Type(value = GraphCommand.DeclareLost.class, name = "DeclareLost"),
     @JsonSubTypes.Type(value = GraphCommand.GetPending.class, name = "GetPending"),
     @JsonSubTypes.Type(value = GraphCommand.NameTasks.class, name = "NameTasks"),
     @JsonSubTypes.Type(value = GraphCommand.ReplaceCode.class, name = "ReplaceCode"),
@@ -134,6 +135,13 @@ public sealed interface GraphCommand {
 
     /** From an operator, in a cluster of the newest version: all retries are due at once. Answer as for {@link SubmitGraph}. */
     record RetryNow(String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /**
+     * From an operator: the stored results that the graph waits for are lost. Answer as for {@link SubmitGraph}.
+     *
+     * @param request the same in each repetition of the message
+     */
+    record DeclareLost(long request, String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From an operator, in a cluster of the newest version: what waits or is being retried. Answer: {@link ClientReply.Pending}. */
     record GetPending(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}

@@ -37,7 +37,7 @@ final class ClientRequests {
     private final Clients clients = new Clients(AwakeClock.nanoTime());
     private final List<Runnable> afterRecord = new ArrayList<>();
 
-    /** The refusals of the decisions about replays, by their requests. */
+    /** The refusals of the decisions about replays and lost results, by their requests. */
     private final Map<Long, Optional<String>> resolutions = new HashMap<>();
 
     /** The acknowledgements that wait for a commit without asking for one. */
@@ -240,6 +240,11 @@ final class ClientRequests {
                             .divergences()
                             .resolve(resolve.resolution(), resolve.by(), System.currentTimeMillis())),
                     resolve.replyTo());
+        } else if (command instanceof GraphCommand.DeclareLost lost) {
+            answer(
+                    resolutions.computeIfAbsent(
+                            lost.request(), isNew -> scheduler.unreadable().declareLost(lost.by())),
+                    lost.replyTo());
         } else {
             return false;
         }

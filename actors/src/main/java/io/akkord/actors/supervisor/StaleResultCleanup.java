@@ -6,19 +6,25 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves away the stored results of an earlier graph with this id, whose journal is gone or belongs to another cluster,
  * so that they are not taken for results of this graph. While a bucket is asked, the submission and all commands behind
- * it are held back. If that fails, the submission is refused. For the supervisor's thread.
+ * it are held back. While the store is away, the submission gets no answer, so that its sender repeats it.
+ * Any other failure refuses it. For the supervisor's thread.
  */
 final class StaleResultCleanup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StaleResultCleanup.class);
 
     private final ActorRef<GraphCommand> self;
     private final GraphId id;
@@ -52,19 +58,18 @@ final class StaleResultCleanup {
         if (isClear || !begins) {
             return false;
         }
-        CompletableFuture<Optional<String>> refusal = chores.run(
+        CompletableFuture<Optional<Throwable>> refusal = chores.run(
                         id, () -> chores.store().setAside(id))
-                .handle((nothing, error) -> Optional.ofNullable(error)
-                        .map(e -> String.valueOf(Results.causeOf(e).getMessage())));
+                .handle((nothing, error) -> Optional.ofNullable(error).map(Results::causeOf));
         if (refusal.isDone()) {
             return refuses(command, refusal.join());
         }
-        CompletionStage<Optional<String>> later = refusal;
+        CompletionStage<Optional<Throwable>> later = refusal;
         later.thenAccept(why -> self.tell(new SupervisorMessage.ErrandDone(() -> release(why))));
         return held.add(command);
     }
 
-    private void release(Optional<String> refusal) {
+    private void release(Optional<Throwable> refusal) {
         List<GraphCommand> commands = List.copyOf(held);
         held.clear();
         isClear = refusal.isEmpty();
@@ -76,8 +81,14 @@ final class StaleResultCleanup {
         isClear = false;
     }
 
-    private boolean refuses(GraphCommand command, Optional<String> refusal) {
-        refusal.ifPresent(why -> RefusingReplies.answer(id.value(), command, new ClientReply.Refused(why)));
+    private boolean refuses(GraphCommand command, Optional<Throwable> refusal) {
+        refusal.ifPresent(why -> {
+            if (why instanceof StoreAwayException) {
+                LOG.warn("the submission of graph {} waits: {}", id, why.getMessage());
+            } else {
+                RefusingReplies.answer(id.value(), command, new ClientReply.Refused(String.valueOf(why.getMessage())));
+            }
+        });
         return refusal.isPresent();
     }
 }

@@ -17,6 +17,7 @@ import io.akkord.execution.code.MissingProgramException;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.task.TaskBodies;
+import io.akkord.execution.task.UnreadableValueException;
 import io.akkord.execution.value.type.UndecodableException;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,8 @@ final class BodyEnds {
             waits(run, suspended.after(run.row().ranNanos() + run.endNanos() - run.beganNanos()));
         } else if (error instanceof RescheduleException later) {
             core.rescheduled(run.row(), later.pauseMillis());
+        } else if (error instanceof UnreadableValueException) {
+            core.givenValueUnreadable(run.row());
         } else if (!host.gated().takes(run.row(), error, run.isRecalled())) {
             countFailure(run, error);
         }

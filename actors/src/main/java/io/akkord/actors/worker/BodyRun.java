@@ -55,6 +55,7 @@ public final class BodyRun extends TaskRun {
     private volatile boolean recalled;
     private volatile boolean leaked;
     private boolean settled;
+    private boolean storing;
 
     /** For the slot's thread, and for whoever has learnt that the run has ended. */
     private boolean isResolving;
@@ -62,7 +63,7 @@ public final class BodyRun extends TaskRun {
     BodyRun(WorkerHost host) {
         this.host = host;
         this.calls = new SlotCalls(host, this);
-        this.encoder = new ResultEncoder(host, this::settle);
+        this.encoder = new ResultEncoder(host, this::beginStoring, this::settle);
     }
 
     /** The present task, or the last one; there has been one since a task actor carries the run. */
@@ -338,6 +339,7 @@ public final class BodyRun extends TaskRun {
         row = next;
         reported = false;
         settled = false;
+        storing = false;
     }
 
     /** How the last task ended well, if the dataflow does not know yet; null if it did not. */
@@ -356,9 +358,14 @@ public final class BodyRun extends TaskRun {
         return recalled;
     }
 
-    /** Marks the run as one that took too long, before it is cancelled. */
-    void markPastDeadline() {
-        pastDeadline = true;
+    private synchronized void beginStoring() {
+        storing = true;
+    }
+
+    /** Marks the run as one that took too long, before it is cancelled. Returns false if only its result remains to be stored. */
+    synchronized boolean markPastDeadline() {
+        pastDeadline = pastDeadline || !storing;
+        return pastDeadline;
     }
 
     /** Whether the run has ended while it looked for the operation of its task, so that no body ran. */

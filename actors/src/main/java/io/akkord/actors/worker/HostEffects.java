@@ -19,6 +19,7 @@ import io.akkord.execution.result.ResultStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +155,11 @@ final class HostEffects implements WorkerPort, GatedTasks.Host {
             }
         }
         return running;
+    }
+
+    @Override
+    public Map<String, String> storeWaits() {
+        return host.storeWaits().reasons();
     }
 
     @Override

@@ -59,7 +59,11 @@ final class InputFetches {
         if (parts.length > 0) {
             return readStoredParts(graph, new int[] {task}, new int[][] {parts});
         }
-        return answer(graph, task, Way.LOAD, arrival -> CompletableFuture.supplyAsync(arrival::load, host.reader()));
+        return answer(
+                graph,
+                task,
+                Way.LOAD,
+                arrival -> CompletableFuture.supplyAsync(() -> host.readStored(graph, arrival::load), host.reader()));
     }
 
     /** Whatever goes wrong, the dataflow gets its answer, and no file stays but those that the store holds. */
@@ -105,7 +109,9 @@ final class InputFetches {
         return arrival.answer(Way.LOAD, () -> {
                     Map<Integer, Throwable> failures = new ConcurrentHashMap<>();
                     CompletableFuture<?>[] reads = new CompletableFuture<?>[tasks.length];
-                    Arrays.setAll(reads, i -> CompletableFuture.runAsync(() -> arrival.readStored(i), host.reader())
+                    Arrays.setAll(reads, i -> CompletableFuture.supplyAsync(
+                                    () -> host.readStored(graph, () -> arrival.readStored(i)), host.reader())
+                            .thenAccept(values -> arrival.keep(values, i))
                             .exceptionally(error -> {
                                 failures.put(i, error);
                                 return null;

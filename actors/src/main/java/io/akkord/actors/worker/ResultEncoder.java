@@ -14,6 +14,7 @@ import io.akkord.execution.value.ValueDigest;
 import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.ResultBytes;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -25,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes what a body has returned as far as it must travel, and stores it durably if it must be; in the slot's thread.
  *
+ * @param beforeStoring runs before the first write, which is repeated for as long as the store is away
  * @param beforeVisible runs before anybody can see a stored result; if it throws, nobody does
  */
-record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
+record ResultEncoder(WorkerHost host, Runnable beforeStoring, Runnable beforeVisible) {
     private static final byte[] NOT_INLINE = {};
 
     /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
@@ -69,7 +71,7 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
         }
     }
 
-    Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) throws InterruptedException {
+    Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) {
         ValueCodec codec = host.codec(task.graphId());
         boolean isShared = body.sharesResult();
         int limit = body.grows() ? Integer.MAX_VALUE : host.settings().worker().inlineLimit();
@@ -88,10 +90,20 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
         return stored;
     }
 
-    private Encoded store(TaskRow task, Encoded result, ValueCodec codec) throws InterruptedException {
+    private Encoded store(TaskRow task, Encoded result, ValueCodec codec) {
+        beforeStoring.run();
+        return host.storeWaits().repeat(task.graphId(), () -> write(task, result, codec));
+    }
+
+    private Encoded write(TaskRow task, Encoded result, ValueCodec codec) {
         GraphId graph = new GraphId(task.graphId());
         host.requireMayStore();
-        host.space().awaitRoom(result.size());
+        if (!host.space().hasRoom(result.size())) {
+            throw new StoreAwayException(
+                    "the disk of the checkpoint store or of the spill directory has no room for " + result.size()
+                            + " bytes; free up disk space",
+                    null);
+        }
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
         CheckpointStore store = host.checkpoints();

@@ -86,8 +86,8 @@ final class TaskActor {
                 timers.startSingleTimer(DEADLINE, left(deadline));
                 return Behaviors.same();
             }
-            if (message instanceof Deadline) {
-                run.markPastDeadline();
+            if (message instanceof Deadline && !run.markPastDeadline()) {
+                return Behaviors.same();
             }
             run.cancel();
             return interrupted(timers);

@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.link.LocalSupervisorFrame;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.worker.WorkerCore;
@@ -41,6 +42,9 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     private static final Duration ABANDONED = Duration.ofMinutes(10);
 
     private final TimerScheduler<WorkerCommand> timers;
+    private static final Duration BETWEEN_FETCH_WARNINGS = Duration.ofSeconds(10);
+
+    private long fetchWarningNanos = AwakeClock.nanoTime() - BETWEEN_FETCH_WARNINGS.toNanos();
     private final WorkerHost host;
     private final ActorRef<WorkerCommand> self;
     private final WorkerCore core;
@@ -222,9 +226,13 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
 
     private Behavior<WorkerCommand> onInputUnavailable(WorkerMessage.InputUnavailable unavailable) {
         try (LogFields fields = LogFields.of(unavailable.graph(), unavailable.task())) {
-            getContext()
-                    .getLog()
-                    .warn("the result of task {} could not be fetched: {}", unavailable.task(), unavailable.why());
+            // An unreadable result is asked for every second, possibly by thousands of graphs.
+            if (AwakeClock.isOver(BETWEEN_FETCH_WARNINGS, fetchWarningNanos)) {
+                fetchWarningNanos = AwakeClock.nanoTime();
+                getContext()
+                        .getLog()
+                        .warn("the result of task {} could not be fetched: {}", unavailable.task(), unavailable.why());
+            }
         }
         host.locked(() -> core.unavailable(unavailable.graph(), unavailable.task()));
         return flushSoon();

@@ -1,6 +1,7 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.fetch.StoreWaits;
 import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
@@ -36,10 +37,13 @@ import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
+import io.akkord.execution.task.UnreadableValueException;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.StoreAwayException;
+import io.akkord.persistence.checkpoint.StoreMarker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +53,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * What of a worker outlives its actor systems: slots, running bodies, results, the transfer server, and the dataflow's
@@ -72,6 +77,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     private final TaskMonitor monitor = new TaskMonitor(this);
     private final ResultStore results;
     private final CheckpointStore checkpoints;
+    private final StoreWaits storeWaits = new StoreWaits();
     private final SpaceGauge space;
     private final Provisions provisions;
     private final TaskEnvironment environment;
@@ -110,22 +116,18 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         this.parked = new ParkedBodies(worker.waitingLimit());
         this.results = new ResultStore(
                 this::codec, worker.memoryLimit(), settings.storage().spill());
-        CheckpointStore stored = new CheckpointStore(settings.storage().checkpoints());
-        this.checkpoints = stored.waiting();
+        this.checkpoints = CheckpointStore.ofNode(settings.storage().checkpoints());
         // A bucket takes long to answer, and answers many at once.
-        this.reader = Executors.newFixedThreadPool(stored.isRemote() ? 8 : 2, WorkerHost::readerThread);
+        this.reader = Executors.newFixedThreadPool(checkpoints.isRemote() ? 8 : 2, WorkerHost::readerThread);
         ScratchFolder.sweep(settings.storage().spill());
         this.provisions = new Provisions(
                 settings.storage().spill(),
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
                 new SpillLog(worker.workingMemory()),
-                () -> {
-                    requireMayStore();
-                    return settings.storage().checkpoints().resolve(CheckpointStore.STATE_FOLDER);
-                });
+                () -> storeWaits.repeat("", this::stateFolder));
         this.environment = new TaskEnvironment(provisions, slots::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
-        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, stored));
+        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
         this.port = new HostEffects(this);
         this.core = new WorkerCore(
@@ -213,18 +215,40 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return foundDead;
     }
 
-    /** Waits while a bucket is away: for slots and readers. */
+    StoreWaits storeWaits() {
+        return storeWaits;
+    }
+
     CheckpointStore checkpoints() {
         return checkpoints;
     }
 
-    /** The check runs in a slot's thread before each result is stored; if it throws, the task fails. */
+    /** The check runs in a slot's thread before each result is stored; the slot waits while it says that the store is away. */
     public void beforeStoring(Runnable check) {
         beforeStoring = check;
     }
 
     void requireMayStore() {
         beforeStoring.run();
+        StoreMarker.requireMounted(settings.storage().checkpoints());
+    }
+
+    private String stateFolder() {
+        requireMayStore();
+        return settings.storage().checkpoints().resolve(CheckpointStore.STATE_FOLDER);
+    }
+
+    /** Reads from the checkpoint store. A bucket that is away is waited for here, and the supervisor decides about all other failures. */
+    <T> T readStored(String graph, Supplier<T> read) {
+        return checkpoints.isRemote() ? storeWaits.repeat(graph, read) : read.get();
+    }
+
+    private Optional<byte[]> givenValue(String graph, int number) {
+        try {
+            return readStored(graph, () -> checkpoints.read(new GraphId(graph), number));
+        } catch (StoreAwayException away) {
+            throw new UnreadableValueException(String.valueOf(away.getMessage()));
+        }
     }
 
     SlotExecutor slots() {
@@ -336,8 +360,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     /** The bodies of a graph, made if this is the first that is heard of it. */
     TaskBodies openBodies(String graph, ProgramCode program) {
         return bodies.computeIfAbsent(
-                graph,
-                g -> new TaskBodies(code.of(program), number -> checkpoints().read(new GraphId(graph), number)));
+                graph, g -> new TaskBodies(code.of(program), number -> givenValue(graph, number)));
     }
 
     /** The bodies of a graph; empty once the graph is forgotten. */

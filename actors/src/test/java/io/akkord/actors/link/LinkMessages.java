@@ -130,6 +130,7 @@ public final class LinkMessages {
                 new ToSupervisor.Limited(new ToSupervisor.Called(CallId.numbered(7, 3, 0), 3, new byte[] {4}), 15_000),
                 new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(CallId.numbered(7, 1, 0)), "returns", 0),
                 new ToSupervisor.Exposed(7, 3, "state", new byte[] {10, 0}),
+                new ToSupervisor.AwaitsStore("it is read-only"),
                 new ToSupervisor.RetryWanted(
                         new ToSupervisor.Failed(7, 3, 1, Failure.of("java.io.IOException", "away"))));
     }

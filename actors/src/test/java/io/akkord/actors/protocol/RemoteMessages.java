@@ -165,6 +165,7 @@ public final class RemoteMessages {
                 new GraphCommand.PauseGraph("ada", "outage", client),
                 new GraphCommand.UnpauseGraph("ada", client),
                 new GraphCommand.RetryNow("ada", client),
+                new GraphCommand.DeclareLost(7, "ada", client),
                 new GraphCommand.GetPending(client),
                 new GraphCommand.NameTasks(new int[] {7}, List.of("charge"), client),
                 new GraphCommand.GetExposed("state", client),

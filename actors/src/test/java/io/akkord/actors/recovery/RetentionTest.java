@@ -77,7 +77,7 @@ class RetentionTest {
     private long folders() {
         try (Stream<Path> found =
                 Files.list(settings.storage().checkpoints().directory().orElseThrow())) {
-            return found.count();
+            return found.filter(folder -> !folder.endsWith(".markers")).count();
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

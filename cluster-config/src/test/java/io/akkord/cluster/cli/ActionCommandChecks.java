@@ -12,6 +12,8 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.node.ClusterClient;
+import io.akkord.persistence.checkpoint.DurableFiles;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.nio.file.Path;
@@ -259,5 +261,21 @@ abstract class ActionCommandChecks {
         }
         assertThat(cluster.audited("vera", "pause", "guarded").has("refused")).isTrue();
         assertThat(run("vera", "status guarded").out()).contains("PAUSED", "has failed 1 of");
+    }
+
+    @Test
+    void aStoredValueThatIsGoneFailsItsTaskOnlyWhenTheOwnerDeclaresItLost() throws IOException {
+        GraphHandle<String> graph = ada.submit(
+                "bereft", Task.awaiting("go", Boolean.class).flatMap(go -> Task.awaiting("text", String.class)));
+        ada.signal("bereft", "text", "x".repeat(10_000));
+        assertThat(run("ada", "resume bereft --declare-lost").err()).contains("is not waiting for a stored result");
+        DurableFiles.deleteTree(cluster.checkpoints().resolve("bereft"));
+        ada.signal("bereft", "go", true);
+        until("status bereft", "--declare-lost");
+        assertThat(run("bob", "resume bereft --declare-lost").err()).contains("declare the loss");
+
+        run("ada", "resume bereft --declare-lost");
+
+        assertThatThrownBy(graph::await).hasMessageContaining("declared lost by ada");
     }
 }

@@ -72,6 +72,10 @@ final class GuardedCluster implements AutoCloseable {
         return coordinator.address();
     }
 
+    Path checkpoints() {
+        return directory.resolve("node/checkpoints");
+    }
+
     HostPort worker() {
         return worker.address();
     }

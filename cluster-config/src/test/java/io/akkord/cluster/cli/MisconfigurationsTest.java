@@ -11,10 +11,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.Statuses;
 import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
@@ -414,14 +415,13 @@ class MisconfigurationsTest {
 
             assertThat(session.compute(Task.call(MisconfigurationsTest::zeros, 3)))
                     .hasSize(3);
-            assertThatThrownBy(() -> session.compute(Task.call(MisconfigurationsTest::zeros, 100_000)))
-                    .isInstanceOf(TaskFailedException.class)
-                    .hasMessageContaining("is not the checkpoint store");
+            GraphHandle<byte[]> large = session.submit(Task.call(MisconfigurationsTest::zeros, 100_000));
+            assertThat(Statuses.awaitMessage(large, "waits for the checkpoint store"))
+                    .contains("is not the checkpoint store");
 
             Files.delete(own);
             Files.createSymbolicLink(own, directory.resolve("plain/checkpoints"));
-            assertThat(session.compute(Task.call(MisconfigurationsTest::zeros, 100_001)))
-                    .hasSize(100_001);
+            assertThat(large.await()).hasSize(100_000);
         }
     }
 }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folder of a checkpoint store that is reached by URL, in whatever kind of store. Every call waits for the network. Only what
- * the store says is missing is a {@link NoSuchFileException}; any other failure is a {@link BucketAwayException}.
+ * the store says is missing is a {@link NoSuchFileException}; any other failure is a {@link StoreAwayException}.
  *
  * @param waits whether a call is repeated instead, until it succeeds or its thread is interrupted
  */
@@ -108,10 +108,8 @@ public record Bucket(StoreLocation place, boolean waits) {
         }
     }
 
-    private BucketAwayException away(Exception cause) {
-        return new BucketAwayException(
-                "the checkpoint store " + place + " cannot be used now: " + cause.getMessage()
-                        + "; nothing is lost, try again when it answers",
-                cause);
+    private StoreAwayException away(Exception cause) {
+        return new StoreAwayException(
+                place, cause.getMessage() + "; nothing is lost, try again when it answers", cause);
     }
 }

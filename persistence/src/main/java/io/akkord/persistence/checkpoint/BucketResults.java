@@ -32,13 +32,13 @@ record BucketResults(Bucket bucket) implements ResultFiles {
         return bucket.call(file, (storage, url) -> storage.createIfAbsent(url, content(file, draft)));
     }
 
-    /** What goes wrong on this machine is not waited for. */
+    /** A failure on this machine, such as a full disk, bypasses the retries of the network request. */
     private static Storage.Content content(String file, Draft draft) {
         return out -> {
             try {
                 draft.writeTo(out);
             } catch (IOException | UncheckedIOException e) {
-                throw new CheckpointException("the result " + file + " cannot be prepared for upload: " + e, e);
+                throw new StoreAwayException("the result " + file + " cannot be prepared for upload: " + e, e);
             }
             draft.beforeVisible().run();
         };

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A result is there as a whole or not at all. Two processes may store the same result at the same time; one of the two stays.
  * What cannot be trusted, because it is damaged, cut short, of another task, or a symbolic link, reads as missing, with a
- * warning: the task is run again. While a bucket does not answer, every method throws a {@link BucketAwayException}, or waits.
+ * warning. While a bucket or the directory {@linkplain #ofNode of a node} is away, methods throw a {@link StoreAwayException}.
  */
 public final class CheckpointStore {
 
@@ -34,18 +34,19 @@ public final class CheckpointStore {
 
     /** A directory is made with the first result. */
     public CheckpointStore(StoreLocation place) {
-        this(place, false);
+        this(place, ResultFiles.of(place));
     }
 
-    private CheckpointStore(StoreLocation place, boolean waits) {
+    private CheckpointStore(StoreLocation place, ResultFiles files) {
         this.place = place;
-        this.files = ResultFiles.of(place, waits);
+        this.files = files;
         this.retired = new RetiredIncarnations(files);
     }
 
-    /** The same store for threads that wait until a bucket answers again, or they are interrupted. */
-    public CheckpointStore waiting() {
-        return new CheckpointStore(place, true);
+    /** The store of a running node, which uses a directory only while it is {@linkplain StoreMarker#requireMounted mounted}. */
+    public static CheckpointStore ofNode(StoreLocation place) {
+        ResultFiles files = ResultFiles.of(place);
+        return new CheckpointStore(place, files instanceof DiskResults disk ? new MountedResults(place, disk) : files);
     }
 
     /** Whether its methods wait for the network. */
@@ -118,7 +119,7 @@ public final class CheckpointStore {
                 throw new CancellationException("graph " + graph + " was deleted while this task ran");
             }
         } catch (IOException e) {
-            throw new CheckpointException(
+            throw new StoreAwayException(
                     "could not check in " + place + " whether graph " + graph + " was deleted: " + e, e);
         }
     }
@@ -167,7 +168,7 @@ public final class CheckpointStore {
         try {
             return files.write(folderOf(graph).fileOf(task), draft, replace);
         } catch (IOException e) {
-            throw new CheckpointException(
+            throw new StoreAwayException(
                     "the result of task " + task + " of graph " + graph + " cannot be stored in " + placeOf(graph)
                             + ": " + e + "; check that it can be written and has space",
                     e);

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +18,15 @@ import java.util.stream.Stream;
  * directories, so no symbolic link in it is followed.
  */
 record DiskResults(Path directory) implements ResultFiles {
+
+    /** Something else, such as a symbolic link, is in the place of a file or of its folder. */
+    static final class IrregularFileException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        IrregularFileException() {
+            super("it is not a regular file in a regular directory");
+        }
+    }
 
     @Override
     public boolean write(String file, Draft draft, boolean replace) throws IOException {
@@ -32,6 +42,8 @@ record DiskResults(Path directory) implements ResultFiles {
             if (replace) {
                 throw e;
             }
+            // The write that gave the file its name may have failed before it synced the folder.
+            DurableFiles.sync(folderOf(file));
             return false;
         }
     }
@@ -46,7 +58,7 @@ record DiskResults(Path directory) implements ResultFiles {
 
     @Override
     public byte[] head(String file, int length) throws IOException {
-        try (InputStream in = Files.newInputStream(directory.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
+        try (InputStream in = Files.newInputStream(plain(file), LinkOption.NOFOLLOW_LINKS)) {
             return in.readNBytes(length);
         }
     }
@@ -71,13 +83,14 @@ record DiskResults(Path directory) implements ResultFiles {
 
     private Path plain(String file) throws IOException {
         Path path = directory.resolve(file);
-        if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new NoSuchFileException(path.toString());
-        }
-        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) || !isFolder(folderOf(file))) {
-            throw new IOException("it is not a regular file in a regular directory");
+        if (!attributes(folderOf(file)).isDirectory() || !attributes(path).isRegularFile()) {
+            throw new IrregularFileException();
         }
         return path;
+    }
+
+    private static BasicFileAttributes attributes(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
     @Override

@@ -42,7 +42,7 @@ public record GivenValues(CheckpointStore store, GraphId graph) {
         ResultFolder own = store.folderOf(graph);
         try {
             own.files().delete(own.fileOf(number));
-        } catch (IOException | BucketAwayException e) {
+        } catch (IOException | StoreAwayException e) {
             LOG.warn("{} stays until its graph is deleted: {}", store.placeOf(graph, number), e.toString());
         }
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * The files of a checkpoint store, each named {@code folder/name}. What is not there is a {@link
  * java.nio.file.NoSuchFileException}.
  */
-sealed interface ResultFiles permits DiskResults, BucketResults {
+sealed interface ResultFiles permits DiskResults, MountedResults, BucketResults {
 
     /**
      * The bytes of a file.
@@ -23,11 +23,10 @@ sealed interface ResultFiles permits DiskResults, BucketResults {
         }
     }
 
-    /** @param waits whether calls wait until a bucket answers */
-    static ResultFiles of(StoreLocation place, boolean waits) {
+    static ResultFiles of(StoreLocation place) {
         return place.directory()
                 .<ResultFiles>map(DiskResults::new)
-                .orElseGet(() -> new BucketResults(new Bucket(place, waits)));
+                .orElseGet(() -> new BucketResults(new Bucket(place, false)));
     }
 
     /** Makes a file appear whole and durably; false if one is there that is not to be replaced. */

@@ -65,7 +65,8 @@ final class RetiredIncarnations {
 
     void remove(GraphId graph, long life) throws IOException {
         // Each named graph asks, and a deletion that finds nothing costs the JDK an exception.
-        if (!(files instanceof DiskResults disk)
+        ResultFiles plain = files instanceof MountedResults mounted ? mounted.disk() : files;
+        if (!(plain instanceof DiskResults disk)
                 || Files.isDirectory(disk.directory().resolve(FOLDER))) {
             files.delete(fileOf(graph, life));
         }

@@ -38,7 +38,7 @@ public record StateFiles(StoreLocation checkpoints) {
 
     /** The files of a stream in ascending order. */
     public List<String> of(String stream) throws IOException {
-        ResultFiles store = ResultFiles.of(checkpoints, false);
+        ResultFiles store = ResultFiles.of(checkpoints);
         List<String> files = new ArrayList<>();
         for (String folder : store.names(CheckpointStore.STATE_FOLDER)) {
             if (folder.startsWith(stream + ".")) {

@@ -5,6 +5,7 @@ import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,8 +30,30 @@ public record StoreMarker(UUID node, UUID start) {
         return marker;
     }
 
-    /** Puts it back if it is gone, as when somebody has emptied the store. */
+    /** Creates the folder of the markers, which tells a directory store from an empty mount point. A coordinator does so at its start. */
+    public static void establish(StoreLocation store) throws IOException {
+        Optional<Path> directory = store.directory();
+        if (directory.isPresent()) {
+            DurableFiles.makeFolder(directory.get().resolve(FOLDER));
+        }
+    }
+
+    /** @throws StoreAwayException if the store is a directory without the folder of the markers */
+    public static void requireMounted(StoreLocation store) {
+        if (store.directory()
+                .filter(directory -> !Files.isDirectory(directory.resolve(FOLDER)))
+                .isPresent()) {
+            throw new StoreAwayException(
+                    store,
+                    "its folder " + FOLDER
+                            + " is not visible; mount the store, or create that folder if the store was replaced by an empty one",
+                    null);
+        }
+    }
+
+    /** Puts it back if somebody has deleted it, but never into an empty mount point. */
     public void keepIn(StoreLocation store) throws IOException {
+        requireMounted(store);
         if (!isIn(store)) {
             writeTo(store);
         }
@@ -39,17 +62,17 @@ public record StoreMarker(UUID node, UUID start) {
     private void writeTo(StoreLocation store) throws IOException {
         Optional<Path> directory = store.directory();
         if (directory.isPresent()) {
-            DurableFiles.makeFolder(directory.get().resolve(FOLDER));
+            establish(store);
             DurableFiles.write(directory.get().resolve(file()), file -> file.write(ByteBuffer.wrap(bytes())));
         } else {
             new Bucket(store, false).write(file(), Storage.Content.of(bytes()));
         }
     }
 
-    /** @throws IOException if the store does not tell; {@link BucketAwayException} likewise */
+    /** @throws IOException if the store does not tell; {@link StoreAwayException} likewise */
     public boolean isIn(StoreLocation store) throws IOException {
         try {
-            return Arrays.equals(ResultFiles.of(store, false).read(file(), ResultReader::bytes), bytes());
+            return Arrays.equals(ResultFiles.of(store).read(file(), ResultReader::bytes), bytes());
         } catch (NoSuchFileException e) {
             return false;
         }

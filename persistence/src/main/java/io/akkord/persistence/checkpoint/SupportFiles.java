@@ -75,7 +75,7 @@ public record SupportFiles(StoreLocation checkpoints) {
 
     Optional<byte[]> part(String path, long offset) throws IOException {
         try {
-            return Optional.of(ResultFiles.of(checkpoints, false).range(path, offset, StateFiles.PART_BYTES));
+            return Optional.of(ResultFiles.of(checkpoints).range(path, offset, StateFiles.PART_BYTES));
         } catch (NoSuchFileException deleted) {
             return Optional.empty();
         }

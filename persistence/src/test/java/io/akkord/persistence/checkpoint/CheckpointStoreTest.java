@@ -326,4 +326,38 @@ class CheckpointStoreTest {
 
         assertThat(storeAs(1, bytes(10), () -> {})).isEmpty();
     }
+
+    @Test
+    void aNodeTakesAnEmptyMountPointForNeitherAnEmptyStoreNorAPlaceToWrite() throws IOException {
+        StoreLocation place = StoreLocation.of(directory);
+        CheckpointStore ofNode = CheckpointStore.ofNode(place);
+        List<Runnable> accesses = List.of(
+                () -> ofNode.read(GRAPH, 1),
+                () -> ofNode.size(GRAPH, 1),
+                () -> ofNode.locate(GRAPH, 1),
+                () -> ofNode.store(GRAPH, 1, bytes(10)),
+                () -> ofNode.retire(GRAPH, 1),
+                () -> ofNode.delete(GRAPH),
+                () -> new GivenValues(ofNode, GRAPH).hold(2, GRAPH, 1, 0));
+
+        accesses.forEach(access -> assertThatThrownBy(access::run).isInstanceOf(StoreAwayException.class));
+        assertThat(directory).isEmptyDirectory();
+
+        StoreMarker.establish(place);
+        assertThat(ofNode.read(GRAPH, 1)).isEmpty();
+    }
+
+    @Test
+    void aReadErrorDoesNotLetALaterAttemptReplaceTheFirstResult() throws IOException {
+        StoreMarker.establish(StoreLocation.of(directory));
+        CheckpointStore ofNode = CheckpointStore.ofNode(StoreLocation.of(directory));
+        ofNode.store(GRAPH, 1, bytes(10));
+
+        assertThatThrownBy(() -> ofNode.storeFirst(GRAPH, 1, ResultBytes.of(bytes(20)), () -> {}, (in, size) -> {
+                    throw new IOException("Stale file handle");
+                }))
+                .isInstanceOf(StoreAwayException.class);
+
+        assertThat(ofNode.read(GRAPH, 1)).contains(bytes(10));
+    }
 }

@@ -1,6 +1,7 @@
 package io.akkord.persistence.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
@@ -30,11 +31,13 @@ class StoreMarkerTest {
     }
 
     @Test
-    void aMarkerIsPutBackIntoAStoreThatWasEmptied() throws IOException {
+    void aMarkerIsPutBackIntoAnEmptiedStoreButNotIntoAMountPoint() throws IOException {
         StoreLocation store = StoreLocation.of(directory.resolve("store"));
         StoreMarker marker = StoreMarker.place(store, NODE);
         DurableFiles.deleteTree(directory.resolve("store"));
 
+        assertThatThrownBy(() -> marker.keepIn(store)).isInstanceOf(StoreAwayException.class);
+        StoreMarker.establish(store);
         marker.keepIn(store);
 
         assertThat(marker.isIn(store)).isTrue();

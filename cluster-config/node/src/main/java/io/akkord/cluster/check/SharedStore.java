@@ -5,6 +5,7 @@ import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.persistence.checkpoint.CheckpointException;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import io.akkord.persistence.checkpoint.StoreMarker;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class SharedStore {
     /**
      * For who is about to store a result; waits for a comparison that is under way. The store may have been mounted since.
      *
-     * @throws CheckpointException if coordinators would not find it
+     * @throws StoreAwayException if coordinators would not find it
      */
     public void require() {
         Optional<Finding> known = mismatch.join();
@@ -96,8 +97,7 @@ public final class SharedStore {
         }
         Optional<Finding> now = look(known);
         if (now.isPresent()) {
-            throw new CheckpointException(
-                    "the result is not stored: " + now.get().text(), null);
+            throw new StoreAwayException(now.get().text(), null);
         }
         mismatch = CompletableFuture.completedFuture(now);
     }

@@ -146,7 +146,7 @@ final class Joining {
         obstacle = null;
         if (!plan.isAlone() && (plan.is(Role.WORKER) || plan.is(Role.COORDINATOR))) {
             String meanwhile =
-                    plan.is(Role.WORKER) ? ". Until then, tasks whose results must be stored fail on this worker" : "";
+                    plan.is(Role.WORKER) ? ". Until then, tasks whose results must be stored wait on this worker" : "";
             store.compareWith(MembershipWatch.otherCoordinators(system), why -> Notice.give(why + meanwhile));
         }
     }

@@ -18,7 +18,7 @@ interface NodeActors {
         /** Says that the worker is about to end for good, so that it gives its lease back. */
         void announceClose();
 
-        /** The check runs before each result is stored; if it throws, the task fails. */
+        /** The check runs before each result is stored; the worker waits while it says that the store is away. */
         void beforeStoring(Runnable check);
 
         /** Completes, with what to tell people, when the worker had better be started anew. */

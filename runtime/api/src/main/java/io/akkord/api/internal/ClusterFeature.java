@@ -38,6 +38,7 @@ public enum ClusterFeature {
     SPARSE_DATASETS(3, "sparse datasets"),
     REVISED_LEARNERS(3, "the learning algorithms of release 0.3"),
     ATTRIBUTES(4, "attributes of submissions and statuses"),
+    STORE_WAITS(4, "declaring a stored result lost"),
     ;
 
     private final int version;

@@ -20,6 +20,7 @@ public enum Action {
     RESUME(Right.SUBMITTER, "resume"),
     ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),
     RESOLVE_DIVERGENCE(Right.SUBMITTER, "resolve a divergence of"),
+    DECLARE_LOST(Right.SUBMITTER, "declare the loss of results of"),
     DELETE(Right.SUBMITTER, "delete"),
     DRAIN(Right.OPERATOR, "drain"),
     UPGRADE(Right.OPERATOR, "upgrade"),

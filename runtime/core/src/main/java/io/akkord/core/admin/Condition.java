@@ -12,7 +12,7 @@ public enum Condition {
     PAUSED,
     /** The workers have other code than it was submitted with. */
     WAITS_FOR_CODE,
-    /** There is no worker, none that may run some task, or those that had a part of it are not back. */
+    /** There is no worker, none that may run some task, those that had a part of it are not back, or one waits for the checkpoint store. */
     WAITS_FOR_WORKERS;
 
     /** Whether somebody may have to do something. */

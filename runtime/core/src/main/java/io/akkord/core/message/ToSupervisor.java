@@ -27,7 +27,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.Limited,
                 ToSupervisor.Diverged,
                 ToSupervisor.RetryWanted,
-                ToSupervisor.Exposed {
+                ToSupervisor.Exposed,
+                ToSupervisor.AwaitsStore {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -58,7 +59,7 @@ public sealed interface ToSupervisor
      */
     record Executing(int[] tasks, int[] attempts, int[] runMicros, boolean paused) implements ToSupervisor {}
 
-    /** Inputs could not be had from their sources. */
+    /** Inputs could not be had from their sources. A wait that cannot read the stored value that it was given names itself. */
     record InputsUnavailable(int[] inputs, int[] sources) implements ToSupervisor {}
 
     /**
@@ -145,4 +146,7 @@ public sealed interface ToSupervisor
 
     /** A body has exposed an encoded value to the clients of its graph. */
     record Exposed(int task, int attempt, String name, byte[] value) implements ToSupervisor {}
+
+    /** Why the worker is repeating an access to the checkpoint store. The reason is empty once the wait is over. */
+    record AwaitsStore(String reason) implements ToSupervisor {}
 }

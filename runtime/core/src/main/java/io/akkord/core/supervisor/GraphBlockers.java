@@ -10,6 +10,7 @@ import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.workers.BrokenLinks;
 import io.akkord.core.supervisor.workers.ChangedCode;
 import io.akkord.core.supervisor.workers.MissingWorkers;
+import io.akkord.core.supervisor.workers.UnreadableResults;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ record GraphBlockers(
         Divergences divergences,
         Dispatcher dispatcher,
         BrokenLinks links,
+        UnreadableResults unreadable,
         WorkerDrain leaving) {
 
     /** @param text for people */
@@ -40,6 +42,7 @@ record GraphBlockers(
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.reason(missing.waitedFor())))
                 .or(() -> as(Condition.WAITS_FOR_CODE, changedCode.message().or(divergences::message)))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, dispatcher.lackOfWorkers()))
+                .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.storeWait().or(unreadable::message)))
                 .or(() -> as(Condition.WAITING, dispatcher.waitsFor()))
                 .or(() ->
                         as(Condition.NONE, links.message().or(stall::fullMemory).or(leaving::message)));

@@ -44,6 +44,7 @@ import io.akkord.core.supervisor.workers.ChangedCode;
 import io.akkord.core.supervisor.workers.MissingWorkers;
 import io.akkord.core.supervisor.workers.Quarantine;
 import io.akkord.core.supervisor.workers.TaskReports;
+import io.akkord.core.supervisor.workers.UnreadableResults;
 import io.akkord.core.supervisor.workers.WorkerArrivals;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class GraphScheduler {
     private final TaskReports reports;
     private final WorkerArrivals arrivals;
     private final Adoption adoption;
+    private final UnreadableResults unreadable;
     private final Stealing stealing;
     private final ChangedCode changedCode;
     private final DeployPolicy deploys;
@@ -106,7 +108,8 @@ public final class GraphScheduler {
         this.reports = new TaskReports(state, recorder);
         this.arrivals = new WorkerArrivals(state, sessions, recorder, reports);
         this.links = new BrokenLinks(state, sessions, recorder);
-        this.adoption = new Adoption(state, sessions, recorder, reports, links);
+        this.unreadable = new UnreadableResults(state, recorder, reports);
+        this.adoption = new Adoption(state, sessions, recorder, reports, links, unreadable);
         this.stealing = new Stealing(state, recorder);
         this.quarantine = new Quarantine(state, recorder, reports, settings);
         this.leaving = new WorkerDrain(state, sessions, recorder);
@@ -152,6 +155,7 @@ public final class GraphScheduler {
                 calls.divergences(),
                 dispatcher,
                 links,
+                unreadable,
                 leaving);
         this.uninterruptible = new UninterruptibleBodies(state);
         this.compaction = new Compaction(state, recorder);
@@ -310,6 +314,7 @@ public final class GraphScheduler {
             calls.divergences().registered(present);
         }
         missing.advance(nowNanos);
+        unreadable.advance(nowNanos);
         for (int task : truth.pending().drainIrreplaceable()) {
             reports.irreplaceable(task);
         }
@@ -384,6 +389,11 @@ public final class GraphScheduler {
     /** Takes what operators decide about replays that have stopped. */
     public Divergences divergences() {
         return calls.divergences();
+    }
+
+    /** Takes the declaration of an operator that stored results are lost. */
+    public UnreadableResults unreadable() {
+        return unreadable;
     }
 
     /** Cancels and retries single tasks. */

@@ -89,6 +89,8 @@ final class Inbox {
             reports.failed(session.worker, failed);
         } else if (message instanceof ToSupervisor.Executing executing) {
             session.executing = ExecutingTasks.of(executing, nowNanos);
+        } else if (message instanceof ToSupervisor.AwaitsStore waits) {
+            session.storeWait = waits.reason();
         } else if (message instanceof ToSupervisor.HeldBack held) {
             session.heldBack = held;
         } else if (message instanceof ToSupervisor.OperationsChanged changed) {

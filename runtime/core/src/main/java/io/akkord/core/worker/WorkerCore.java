@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerCore {
 
+    private static final long REREAD_MILLIS = 1_000;
+
     private final WorkerPort port;
     private final TreeMap<String, WorkerGraph> graphs = new TreeMap<>();
     private final UnrecordedCompletions unrecorded;
@@ -159,6 +161,7 @@ public final class WorkerCore {
         }
         slots.permits().tellAgain(graph);
         graph.toldExecuting = ExecutionReports.NOTHING;
+        graph.toldStoreWait = "";
         graph.toldUnreachable = Set.of();
         early.moveTo(subscriptions, graph);
     }
@@ -283,6 +286,17 @@ public final class WorkerCore {
             postponed(row);
             port.retryLater(row, pauseMillis);
         }
+    }
+
+    /** A wait cannot read the stored value that has arrived for it. It runs again after a pause, and no try is counted. */
+    public void givenValueUnreadable(TaskRow row) {
+        if (!row.gone) {
+            port.toSupervisor(
+                    row.graph.id,
+                    new ToSupervisor.InputsUnavailable(new int[] {row.task}, new int[] {ToWorker.FROM_CHECKPOINT}));
+            row.graph.dirty = true;
+        }
+        rescheduled(row, REREAD_MILLIS);
     }
 
     /** A started task found one of its inputs gone from the store: it waits again, and the input is asked for anew. */

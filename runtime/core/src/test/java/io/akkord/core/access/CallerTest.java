@@ -85,6 +85,7 @@ class CallerTest {
                         Action.RESUME,
                         Action.ACCEPT_CODE,
                         Action.RESOLVE_DIVERGENCE,
+                        Action.DECLARE_LOST,
                         Action.DELETE);
         assertThat(caller("olga").mustOwn(Action.DELETE, "nightly")).isFalse();
         assertThat(caller("ada").mustOwn(Action.SIGNAL, "scattered.ab")).isFalse();

@@ -1,6 +1,7 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
@@ -30,6 +31,8 @@ record Actions(Caller caller, OwnGraph graph) {
 
     /** A larger value is recorded by its hash. */
     private static final int MOST_VALUE_BYTES = 4096;
+
+    private static final long PAUSE_MILLIS = 1_000;
 
     /** Does something to a graph. */
     void on(GraphId target, String verb, Runnable action) {
@@ -117,11 +120,32 @@ record Actions(Caller caller, OwnGraph graph) {
     /** The body may catch a refusal, so a replay must get it too. */
     private void carryOut(Replay replay, String kind, Runnable action) {
         try {
-            action.run();
+            repeatUntilAnswered(action);
         } catch (GraphRejectedException | GraphNotFoundException | OperationRefusedException refusal) {
             replay.remember(kind, List.of(refusal.getClass().getName(), String.valueOf(refusal.getMessage())));
             caller.recordValues();
             throw refusal;
+        }
+    }
+
+    /** An action without an answer may have happened, so the body must not see it fail. */
+    private static void repeatUntilAnswered(Runnable action) {
+        while (true) {
+            try {
+                action.run();
+                return;
+            } catch (ClusterUnavailableException unanswered) {
+                pause();
+            }
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AkkordException("interrupted while waiting for the cluster", e);
         }
     }
 

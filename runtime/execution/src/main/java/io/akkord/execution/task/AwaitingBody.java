@@ -59,9 +59,7 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
     private byte[] read(Given given, String what) {
         return stored.apply(given.stored())
                 .filter(encoded -> ValueCodec.digest(encoded).crc32c() == given.digest())
-                .orElseThrow(() -> new AkkordException(
-                        what + " is missing in the checkpoint store, or damaged; check that all nodes"
-                                + " share the store, and create the value again"));
+                .orElseThrow(() -> new UnreadableValueException(what + " cannot be read from the checkpoint store"));
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class JournalRules {
     private final Recomputations recomputations;
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
+    private final BitSet declaredLost = new BitSet();
     /** Recorded tasks whose results the journal or the checkpoint store has. */
     private final BitSet durable = new BitSet();
 
@@ -61,6 +62,11 @@ public final class JournalRules {
     /** A worker leaves, and was never told of the graph. */
     public void leftUnheard(String workerId) {
         leftUnheard.add(workerId);
+    }
+
+    /** An operator has declared the result of a task lost. */
+    public void declaredLost(int task) {
+        declaredLost.set(task);
     }
 
     /** Attempts that workers had, or could have had, when they were lost. */
@@ -254,6 +260,11 @@ public final class JournalRules {
                         || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
                         || (kind.isImpure() && failure.worker() < 0),
                 () -> "task " + failure.task() + " of kind " + kind + " is recorded as failed");
+        require(
+                Invariant.IMPURE_IS_ONCE,
+                !kind.isImpure() || !recorded.get(failure.task()) || declaredLost.get(failure.task()),
+                () -> "impure task " + failure.task()
+                        + " fails after its completion, although nobody declared its result lost");
         impureResultLost |= kind.isImpure();
         failed.set(failure.task());
     }

@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The checkpoint store that all workers share. Files may be damaged. */
+/** The checkpoint store that all workers share. Files may be damaged, or unreadable for a while. */
 final class SimCheckpoints {
 
     private final TreeMap<Integer, Value> files = new TreeMap<>();
+    private int failingReads;
 
     void write(int task, Value value) {
         files.put(task, value);
@@ -26,7 +27,19 @@ final class SimCheckpoints {
         return files.get(task);
     }
 
+    /** As {@link #read}, for a worker, which sees no file while the store is away. */
+    @Nullable
+    Value load(int task) {
+        if (failingReads > 0) {
+            failingReads--;
+            return null;
+        }
+        return read(task);
+    }
+
+    /** Destroys one file, and lets the next reads of the others fail too. */
     void damageOne(SimRandom dice) {
+        failingReads = 2;
         if (!files.isEmpty()) {
             files.remove(dice.oneOf(List.copyOf(files.keySet())));
         }

@@ -10,15 +10,18 @@ import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.workers.UnreadableResults;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.scenario.FaultKind;
 import io.akkord.simulation.workflow.NamedGraphs;
 import io.akkord.simulation.workflow.SignalLedger;
 import io.akkord.simulation.workflow.SignalLedger.Signal;
 import io.akkord.simulation.workflow.SimReplay;
 import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +57,9 @@ public final class SimOutside {
 
     public void start() {
         repeat(SimRandom.SECOND, () -> ifAwake(this::resolveDivergence));
+        if (world.plan().troubles().has(FaultKind.CHECKPOINT_DAMAGE)) {
+            repeat(SimRandom.SECOND, () -> ifAwake(this::declareLost));
+        }
         pauses.start();
         WorkflowRules workflow = world.workflow();
         if (workflow == null) {
@@ -199,6 +205,16 @@ public final class SimOutside {
                                 : GraphHandle.Resolution.ABANDON_CALL,
                         "somebody",
                         world.time().wallMillis()));
+    }
+
+    /** The operator declares only those results lost whose files are really gone. */
+    private void declareLost(SimSupervisor supervisor) {
+        UnreadableResults unreadable = supervisor.scheduler().unreadable();
+        int[] tasks = unreadable.tasks();
+        if (Arrays.stream(tasks).allMatch(task -> world.checkpoints().read(task) == null)) {
+            Arrays.stream(tasks).forEach(world.journal().rules()::declaredLost);
+            unreadable.declareLost("somebody");
+        }
     }
 
     private void cancel(SimSupervisor supervisor) {

@@ -200,7 +200,7 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public void readCheckpoint(String graph, int task, int[] parts) {
-        answer(2 * SimRandom.MILLI, graph, task, parts, world.checkpoints().read(task));
+        answer(2 * SimRandom.MILLI, graph, task, parts, world.checkpoints().load(task));
     }
 
     @Override

@@ -43,6 +43,9 @@ public final class WorkerSession {
     /** What its bodies are as far as it has told. */
     public ExecutingTasks executing = ExecutingTasks.NOTHING;
 
+    /** Why it waits for the checkpoint store; empty if it does not. */
+    public String storeWait = "";
+
     /** Numbers of workers from which it gets nothing, as far as it has told. */
     public BitSet unreachable = new BitSet();
 

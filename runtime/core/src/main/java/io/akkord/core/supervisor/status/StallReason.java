@@ -49,6 +49,15 @@ public final class StallReason {
         return sessions.adoptedCount() == 0 ? Optional.of(unanswered()) : Optional.empty();
     }
 
+    /** Why a worker is repeating an access to the checkpoint store. */
+    public Optional<String> storeWait() {
+        return sessions.all().stream()
+                .filter(session -> !session.storeWait.isEmpty())
+                .findFirst()
+                .map(session -> "waits for the checkpoint store on " + session.info.node() + ": " + session.storeWait
+                        + ". The graph resumes when the store can be used");
+    }
+
     private String unanswered() {
         return "waits for " + named(ids(sessions.all())) + " to report "
                 + (sessions.all().size() == 1 ? "its" : "their") + " tasks and results";

@@ -28,9 +28,16 @@ public final class Adoption {
     private final Recorder recorder;
     private final TaskReports reports;
     private final BrokenLinks links;
+    private final UnreadableResults unreadable;
 
     public Adoption(
-            GraphView state, WorkerSessions sessions, Recorder recorder, TaskReports reports, BrokenLinks links) {
+            GraphView state,
+            WorkerSessions sessions,
+            Recorder recorder,
+            TaskReports reports,
+            BrokenLinks links,
+            UnreadableResults unreadable) {
+        this.unreadable = unreadable;
         this.links = links;
         this.state = state;
         this.tasks = state.tasks();
@@ -165,7 +172,7 @@ public final class Adoption {
     }
 
     /**
-     * Inputs could not be had: a holder lost them or is out of reach, a stored one is damaged, or the reporter asked where they
+     * Inputs could not be had: a holder lost them or is out of reach, a stored one cannot be read, or the reporter asked where they
      * were before they moved. It is told where they are now, if they are anywhere else than where it waits for them.
      */
     public void unavailable(int reporter, ToSupervisor.InputsUnavailable report) {
@@ -174,7 +181,7 @@ public final class Adoption {
         for (int i = 0; i < report.inputs().length; i++) {
             int input = report.inputs()[i];
             int source = report.sources()[i];
-            if (!isTask(input)) {
+            if (!isTask(input) || (source == ToWorker.FROM_CHECKPOINT && unreadable.waitsFor(input, reporter))) {
                 continue;
             }
             boolean waits = links.isBroken(reporter, source) && tasks.worker(input) == source;
@@ -192,7 +199,9 @@ public final class Adoption {
     private boolean forget(int input, int source) {
         int[] one = {input};
         if (source == ToWorker.FROM_CHECKPOINT) {
-            if (tasks.place(input) != TaskTable.PLACE_CHECKPOINT || tasks.has(input, TaskTable.DISPATCHED)) {
+            if (tasks.place(input) != TaskTable.PLACE_CHECKPOINT
+                    || state.graph().options(input).impure()
+                    || tasks.has(input, TaskTable.DISPATCHED)) {
                 return false;
             }
             recorder.record(new GraphEvent.ResultsMissing(source, one, new int[0]));

@@ -313,21 +313,23 @@ public final class TaskReports {
         moves.addForSurvivors(attempts);
     }
 
-    /** The result of an impure task is gone: it cannot be had again, so whatever needs it fails. */
+    /** The journal says that the result of an impure task is gone. It cannot be had again, so whatever needs it fails. */
     public void irreplaceable(int task) {
+        irreplaceable(task, lostResult("is recorded as lost"));
+    }
+
+    static Failure lostResult(String how) {
+        return Failure.of(
+                IllegalStateException.class.getName(),
+                "the stored result " + how + "; its task had succeeded, and is never run again");
+    }
+
+    void irreplaceable(int task, Failure failure) {
         if (tasks.isRecorded(task)
                 && tasks.place(task) == TaskTable.PLACE_NONE
                 && tasks.isWanted(task)
                 && !hasFailed(task)) {
-            record(new GraphEvent.TaskFailed(
-                    task,
-                    tasks.attempt(task),
-                    TaskTable.NO_WORKER,
-                    0,
-                    Failure.of(
-                            "java.lang.IllegalStateException",
-                            "the stored result is damaged, and an impure task is never run again; submit the graph"
-                                    + " under a new id to run it again")));
+            unsatisfiable(task, failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.ToSupervisor;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,16 @@ public final class ExecutionReports {
         }
         boolean paused = port.isPaused();
         graphs.forEach(graph -> tell(graph, report(running.getOrDefault(graph, List.of()), paused)));
+        Map<String, String> storeWaits = port.storeWaits();
+        graphs.forEach(graph -> tellStoreWait(graph, storeWaits.getOrDefault(graph.id, "")));
+    }
+
+    private void tellStoreWait(WorkerGraph graph, String reason) {
+        if (!reason.equals(graph.toldStoreWait) && ClusterFeature.STORE_WAITS.isIn(graph.version)) {
+            graph.toldStoreWait = reason;
+            graph.dirty = true;
+            port.toSupervisor(graph.id, new ToSupervisor.AwaitsStore(reason));
+        }
     }
 
     private void tell(WorkerGraph graph, ToSupervisor.Executing now) {

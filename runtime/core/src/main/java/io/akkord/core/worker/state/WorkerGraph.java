@@ -43,6 +43,10 @@ public final class WorkerGraph {
     public final GraphQueue ready = new GraphQueue();
     public Ordering ordering = Ordering.CRITICAL_PATH;
     public ToSupervisor.Executing toldExecuting = ExecutionReports.NOTHING;
+
+    /** The reason in the last {@link ToSupervisor.AwaitsStore}. */
+    public String toldStoreWait = "";
+
     public Set<String> toldUnreachable = Set.of();
     public int number = -1;
     public long life;

@@ -8,6 +8,7 @@ import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.WorkerAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -104,4 +105,9 @@ public interface WorkerPort {
 
     /** Asks for the places of one try; the dataflow is flushed when it may have them. */
     Permit permit(List<Limit> limits, Precedence precedence);
+
+    /** The graphs for which a thread waits for the checkpoint store, each with the reason. */
+    default Map<String, String> storeWaits() {
+        return Map.of();
+    }
 }

@@ -299,7 +299,7 @@ class WorkerArrivalsTest {
     }
 
     @Test
-    void aDamagedCheckpointOfAnImpureTaskFailsWhatNeedsIt() {
+    void anUnreadableResultOfAnImpureTaskIsWaitedForUntilItIsDeclaredLost() {
         bench.submit(TaskOptions.DEFAULT.asImpure(), GraphOptions.DEFAULT, false, NONE, NONE, new int[] {0});
         bench.join("a");
         bench.complete("a", CHECKPOINT, 0);
@@ -309,12 +309,17 @@ class WorkerArrivalsTest {
                 bench.number("b"),
                 new ToSupervisor.InputsUnavailable(new int[] {0}, new int[] {ToWorker.FROM_CHECKPOINT}));
         bench.decide();
+        assertThat(bench.events(GraphEvent.ResultsMissing.class)).isEmpty();
+        assertThat(bench.events(GraphEvent.TaskFailed.class)).isEmpty();
+
+        assertThat(bench.scheduler.unreadable().declareLost("ada")).isEmpty();
+        bench.decide();
         assertThat(bench.events(GraphEvent.TaskFailed.class)).hasSize(1);
         assertThat(bench.events(GraphEvent.GraphCompleted.class))
                 .extracting(GraphEvent.GraphCompleted::outcome)
                 .containsExactly(GraphStatus.State.FAILED);
         assertThat(bench.events(GraphEvent.GraphCompleted.class).get(0).message())
-                .contains("never run again");
+                .contains("declared lost by ada", "never run again");
     }
 
     @Test

@@ -5,18 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.Akkord;
 import io.akkord.LocalOptions;
+import io.akkord.actors.fetch.StoreWaits;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.persistence.checkpoint.BucketAwayException;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.checkpoint.GivenValues;
 import io.akkord.persistence.checkpoint.ResultBytes;
 import io.akkord.persistence.checkpoint.ResultReader;
 import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.storage.Storage;
@@ -184,20 +185,19 @@ class BucketCheckpointsTest {
             server.kill();
             AWAY.countDown();
             CompletableFuture<Optional<byte[]>> read = new CompletableFuture<>();
-            new Thread(() -> read.complete(store.waiting().read(GRAPH, 1))).start();
+            new Thread(() -> read.complete(new StoreWaits().repeat("", () -> store.read(GRAPH, 1)))).start();
 
             assertThat(Results.await(small.result())).isEqualTo(bytes(3));
-            assertThatThrownBy(() -> store.read(GRAPH, 1)).isInstanceOf(BucketAwayException.class);
-            assertThatThrownBy(() -> store.problem(GRAPH, 1, 0)).isInstanceOf(BucketAwayException.class);
-            assertThatThrownBy(() -> session.compute("new", Task.call(BucketCheckpointsTest::bytes, 1)))
-                    .hasMessageContaining(url + " cannot be used now");
+            assertThatThrownBy(() -> store.read(GRAPH, 1)).isInstanceOf(StoreAwayException.class);
+            assertThatThrownBy(() -> store.problem(GRAPH, 1, 0)).isInstanceOf(StoreAwayException.class);
+            CompletableFuture<byte[]> submitted = CompletableFuture.supplyAsync(
+                    () -> session.compute("new", Task.call(BucketCheckpointsTest::bytes, 1)));
             assertThat(Results.await(large.status()).state().isFinal()).isFalse();
 
             server.restart();
             assertThat(Results.await(large.result())).isEqualTo(bytes(300_000));
             assertThat(read.get()).contains(bytes(10));
-            assertThat(session.compute("new", Task.call(BucketCheckpointsTest::bytes, 1)))
-                    .isEqualTo(bytes(1));
+            assertThat(submitted.get()).isEqualTo(bytes(1));
             assertThat(RUNS).hasValue(2);
         }
     }

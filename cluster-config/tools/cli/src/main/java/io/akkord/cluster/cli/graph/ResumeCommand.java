@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
             "Resumes paused, failed or blocked graphs.",
             "By default, the command resumes paused graphs. With options, the command resumes graphs that have failed,"
                     + " whose code has changed, or whose replay has diverged by making a different call than the"
-                    + " journal recorded.",
+                    + " journal recorded, and graphs that wait for a lost result.",
             "A graph that was merely interrupted, for example by a crash, resumes automatically."
         })
 public final class ResumeCommand implements Callable<Integer> {
@@ -47,6 +47,14 @@ public final class ResumeCommand implements Callable<Integer> {
             description = "Runs the failed tasks of a failed graph again, with the same effect tokens (idempotency"
                     + " keys).")
     private boolean failed;
+
+    @Option(
+            names = "--declare-lost",
+            description = {
+                "Declares that the stored results which the graph's status shows as unreadable are gone for good. Their tasks fail, and the journal records who declared the loss.",
+                "The side effects of these tasks have happened and are not undone, but a workflow that catches the failure runs its handler."
+            })
+    private boolean declareLost;
 
     @ArgGroup
     private @Nullable Divergence divergence;
@@ -84,9 +92,9 @@ public final class ResumeCommand implements Callable<Integer> {
     }
 
     private GraphAction action() {
-        if (divergence != null || (failed && acceptChanged)) {
+        if (divergence != null || declareLost || (failed && acceptChanged)) {
             throw target.usage("filters and --dry-run can be combined with at most one of --failed and"
-                    + " --accept-changed, and not with --same-call or --abandon-call");
+                    + " --accept-changed, and not with --same-call, --abandon-call or --declare-lost");
         }
         if (acceptChanged) {
             return GraphActions.acceptChangedCode();
@@ -107,7 +115,10 @@ public final class ResumeCommand implements Callable<Integer> {
             if (divergence != null && !status.state().isFinal()) {
                 status = Answers.of(access.session().attach(id).resolveDivergence(divergence.resolution(), user));
             }
-            if (!acceptChanged && divergence == null && StatusPrefix.isPaused(status)) {
+            if (declareLost) {
+                status = access.admin().requests().declareLost(id, user);
+            }
+            if (!acceptChanged && !declareLost && divergence == null && StatusPrefix.isPaused(status)) {
                 status = access.admin().requests().unpause(id, user);
             }
             StatusView.print(status, target.cluster.json(), context.terminal());

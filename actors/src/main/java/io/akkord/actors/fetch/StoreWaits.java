@@ -1,0 +1,62 @@
+package io.akkord.actors.fetch;
+
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.persistence.checkpoint.StoreAwayException;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a worker's accesses to the checkpoint store while it is away, and knows which graphs wait. Safe for use by several threads. */
+public final class StoreWaits {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreWaits.class);
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final int MOST_REASON_CHARS = 1_000;
+
+    private record Wait(String graph, String reason) {}
+
+    private final Map<Thread, Wait> waits = new ConcurrentHashMap<>();
+
+    /**
+     * Repeats an access with back-off for as long as it throws a {@link StoreAwayException}.
+     *
+     * @param graph the graph whose status shows the wait, or an empty string
+     * @throws CancellationException if the thread is interrupted
+     */
+    public <T> T repeat(String graph, Supplier<T> access) {
+        try {
+            for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+                try {
+                    return access.get();
+                } catch (StoreAwayException away) {
+                    note(graph, away);
+                }
+                TimeUnit.MILLISECONDS.sleep(pause);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted while waiting for the checkpoint store");
+        } finally {
+            waits.remove(Thread.currentThread());
+        }
+    }
+
+    /** Keeps the first reason, because later ones differ in details such as the name of a temporary file. */
+    private void note(String graph, StoreAwayException away) {
+        Thread thread = Thread.currentThread();
+        String reason = UnicodeText.abbreviate(String.valueOf(away.getMessage()), MOST_REASON_CHARS, "…");
+        if (!thread.isInterrupted() && waits.putIfAbsent(thread, new Wait(graph, reason)) == null) {
+            LOG.warn("a task waits because {}", reason);
+        }
+    }
+
+    /** Returns one reason for each graph that waits. */
+    public Map<String, String> reasons() {
+        return waits.values().stream().collect(Collectors.toMap(Wait::graph, Wait::reason, (first, second) -> first));
+    }
+}
