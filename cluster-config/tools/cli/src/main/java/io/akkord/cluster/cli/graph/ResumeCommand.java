@@ -8,7 +8,6 @@ import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.action.Operator;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.core.admin.StatusPrefix;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -118,7 +117,10 @@ public final class ResumeCommand implements Callable<Integer> {
             if (declareLost) {
                 status = access.admin().requests().declareLost(id, user);
             }
-            if (!acceptChanged && !declareLost && divergence == null && StatusPrefix.isPaused(status)) {
+            if (!acceptChanged
+                    && !declareLost
+                    && divergence == null
+                    && status.attribute(GraphStatus.PAUSED_SINCE).isPresent()) {
                 status = access.admin().requests().unpause(id, user);
             }
             StatusView.print(status, target.cluster.json(), context.terminal());
