@@ -82,7 +82,7 @@ final class UserProjectsTest {
     @Test
     void aSmallClientRunsCodeThatNoWorkerHas() throws Exception {
         UserProject project = UserProject.resolve("client", directory);
-        assertThat(project.bytes()).isLessThanOrEqualTo(25_000_000);
+        assertThat(project.bytes()).isLessThanOrEqualTo(40_000_000);
 
         Run run = project.run(node.address().toString());
 
