@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Ready tasks of all graphs in the order in which they run: {@link GraphOrdering} says which graph is next, its {@link
  * GraphQueue} which of its tasks. Tasks whose resources are taken step aside until something is given back.
  *
- * <p>Fair share is stride scheduling (Waldspurger and Weihl 1995): each graph's pass grows by the time that its tasks took
- * divided by its weight, and the smallest pass is next. A task is charged with the mean of its graph when it starts, and
- * what it really took when it ends. A graph that comes, or comes back, begins at the present pass and so is owed nothing.
- * Looking for the next graph is linear in the graphs that have ready tasks.
+ * <p>Looking for the next graph is linear in the graphs that have ready tasks.
  */
 final class ReadyQueue {
 
@@ -28,7 +25,7 @@ final class ReadyQueue {
     private final List<GraphQueue> queues = new ArrayList<>();
     private final ArrayDeque<Entry> aside = new ArrayDeque<>();
     private final Map<String, Integer> free;
-    private double present;
+    private final FairShare shares = new FairShare();
     private long arrivals;
     private long sequence;
 
@@ -56,7 +53,7 @@ final class ReadyQueue {
         GraphQueue queue = entry.row().graph.ready;
         if (!queue.listed) {
             queue.listed = true;
-            queue.pass = Math.max(queue.pass, present);
+            shares.join(queue);
             queue.arrival = queue.arrival == 0 ? ++arrivals : queue.arrival;
             queues.add(queue);
         }
@@ -88,14 +85,19 @@ final class ReadyQueue {
     /** The graph whose task is next; null if none has one. */
     @Nullable
     GraphQueue next(boolean onlyRepeated) {
-        GraphQueue best = null;
+
         for (int i = queues.size() - 1; i >= 0; i--) {
             GraphQueue queue = queues.get(i);
             if (queue.peek(false) == null) {
                 queue.listed = false;
                 queues.set(i, queues.get(queues.size() - 1));
                 queues.remove(queues.size() - 1);
-            } else if ((!onlyRepeated || queue.peek(true) != null) && (best == null || before(queue, best))) {
+            }
+        }
+        shares.advance(queues);
+        GraphQueue best = null;
+        for (GraphQueue queue : queues) {
+            if ((!onlyRepeated || queue.peek(true) != null) && (best == null || before(queue, best))) {
                 best = queue;
             }
         }
@@ -105,7 +107,7 @@ final class ReadyQueue {
     private boolean before(GraphQueue one, GraphQueue other) {
         double difference =
                 switch (ordering) {
-                    case FAIR_SHARE -> one.pass - other.pass;
+                    case FAIR_SHARE -> shares.compare(one, other);
                     case FIFO -> 0;
                     case SHORTEST_JOB -> one.meanMicros - other.meanMicros;
                     case SHORTEST_REMAINING -> Double.compare(remaining(one), remaining(other));
@@ -126,14 +128,13 @@ final class ReadyQueue {
     /** Charges the graph with a task that is taken. */
     void begin(GraphQueue queue, TaskRow row) {
         row.chargedMicros = queue.meanMicros;
-        present = Math.max(present, queue.pass);
-        queue.pass += (double) row.chargedMicros / queue.weight;
+        shares.begin(queue, row.chargedMicros);
     }
 
     /** A task that was taken has run for so long; nothing if it has not run. */
     void ran(TaskRow row, long micros) {
         GraphQueue queue = row.graph.ready;
-        queue.pass += (double) (micros - row.chargedMicros) / queue.weight;
+        shares.ran(queue, row.chargedMicros, micros);
         row.chargedMicros = micros;
         queue.meanMicros = Math.max(1, queue.meanMicros == 0 ? micros : (queue.meanMicros * 7 + micros) / 8);
     }

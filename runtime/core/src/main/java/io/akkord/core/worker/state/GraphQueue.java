@@ -36,8 +36,17 @@ public final class GraphQueue {
         }
     }
 
-    /** Time that the graph has had here, in microseconds divided by its weight: of several, the least goes first. */
+    /** Time that the graph has had here, in microseconds divided by its weight. */
     public double pass;
+
+    /** The pass at which the graph arrived. It counts instead of {@link #pass} during the graph's opening. */
+    public double openingPass;
+
+    /** The number of tasks that remain of the opening. */
+    public int openingTasks;
+
+    /** The run time that remains of the opening. */
+    public long openingMicros;
     /** Share of the time beside other graphs. */
     public int weight = 1;
     /** Expected work that is left of the graph, in microseconds; -1 if the supervisor did not say. */

@@ -8,10 +8,13 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadyQueueTest {
 
@@ -102,6 +105,94 @@ class ReadyQueueTest {
             queue.ran(next, 1000);
         }
         assertThat(lateOnes).isCloseTo(20, within(1));
+    }
+
+    @Test
+    void aRunningGraphKeepsItsShareBesideManyNewOnes() {
+        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
+        submit(queue, "batch", 10_000, 1000);
+        run(queue, 12);
+        for (int job = 0; job < 80; job++) {
+            submit(queue, "job", 1, 1);
+        }
+
+        assertThat(Collections.frequency(run(queue, 504), "job")).isCloseTo(4, within(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 11})
+    void anEndlessSupplyOfNewGraphsLeavesARunningOneItsShare(int weight) {
+        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
+        submit(queue, "batch", 1, 1000);
+        run(queue, 12);
+        for (int job = 0; job < 9; job++) {
+            submit(queue, "job", weight, 1);
+        }
+
+        int ofBatch = 0;
+        for (int turn = 0; turn < 1000; turn++) {
+            if (run(queue, 1).contains("job")) {
+                submit(queue, "job", weight, 1);
+            } else {
+                ofBatch++;
+            }
+        }
+        assertThat(ofBatch).isCloseTo(1000 / (1 + 9 * weight), within(5));
+    }
+
+    @Test
+    void aNewGraphDoesNotWaitForAHeavyOneOrPayForALongTaskInAnotherSlot() {
+        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
+        submit(queue, "long", 1, 1);
+        TaskRow slow = Objects.requireNonNull(queue.poll(false));
+        submit(queue, "batch", 10_000, 1000);
+        run(queue, 12);
+        queue.ran(slow, 3_600_000_000L);
+        run(queue, 1);
+        submit(queue, "job", 1, 1);
+
+        assertThat(run(queue, 4)).contains("job");
+    }
+
+    @Test
+    void shortWorkflowsFinishInTheOrderOfTheirArrivalAndLongOnesTakeTurns() {
+        assertThat(orderOfTwoWorkflows(4, 500_000)).isEqualTo("aaaabbbb");
+        assertThat(orderOfTwoWorkflows(4, 60_000_000)).isEqualTo("abababab");
+        assertThat(orderOfTwoWorkflows(100, 1000).indexOf('b')).isEqualTo(16);
+    }
+
+    private static String orderOfTwoWorkflows(int steps, long micros) {
+        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
+        submit(queue, "a", 1, 1);
+        submit(queue, "b", 1, 1);
+        StringBuilder order = new StringBuilder();
+        for (TaskRow next = queue.poll(false); next != null; next = queue.poll(false)) {
+            order.append(next.graph.id);
+            queue.ran(next, micros);
+            if (next.task() + 1 < steps) {
+                queue.add(row(next.graph, next.task() + 1, 0));
+            }
+        }
+        return order.toString();
+    }
+
+    private static void submit(ReadyQueue queue, String id, int weight, int tasks) {
+        WorkerGraph graph = new WorkerGraph(id);
+        graph.ready.weight = weight;
+        for (int task = 0; task < tasks; task++) {
+            queue.add(row(graph, task, 0));
+        }
+    }
+
+    /** Runs tasks of half a second in one slot, and returns their graphs. */
+    private static List<String> run(ReadyQueue queue, int tasks) {
+        List<String> graphs = new ArrayList<>();
+        while (graphs.size() < tasks) {
+            TaskRow next = Objects.requireNonNull(queue.poll(false));
+            queue.ran(next, 500_000);
+            graphs.add(next.graph.id);
+        }
+        return graphs;
     }
 
     @Test
