@@ -88,12 +88,23 @@ public abstract class ServerProcess {
 
     private void close() {
         kill();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+        String kept = System.getProperty(KeptFiles.PROPERTY);
+        try {
+            if (kept == null) {
+                delete(directory);
+            } else {
+                Files.move(directory, Path.of(kept).resolve(directory.getFileName()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    static void delete(Path tree) throws IOException {
+        try (Stream<Path> files = Files.walk(tree)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
         }
     }
 

@@ -95,9 +95,15 @@ record ServerFiles(Path root) {
         return Files.writeString(file, text);
     }
 
+    /** Deletes the files, or moves them to the folder in which a run of tests keeps the files of its failures. */
     void delete() {
+        String kept = System.getProperty("testkit.kept");
         try {
-            FileTrees.delete(root);
+            if (kept == null) {
+                FileTrees.delete(root);
+            } else {
+                Files.move(root, Path.of(kept).resolve(root.getFileName()));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("the directory " + root + " of a PostgreSQL server is left over", e);
         }
