@@ -24,6 +24,7 @@ import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.ReadFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,7 +189,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         loaded.error()
                 .ifPresent(error -> context.getLog().error("the index of graphs cannot be read: {}", error.toString()));
         if (state.isIndexed() && loaded.error().isPresent()) {
-            if (!(loaded.error().get() instanceof IndexUnusableException lasting)) {
+            if (!(loaded.error().get() instanceof IndexUnusableException lasting) || !ReadFailures.isDamage(lasting)) {
                 return Effect().stop();
             }
             damage = Optional.of(Damage.unreadable(NAME, 0, lasting));

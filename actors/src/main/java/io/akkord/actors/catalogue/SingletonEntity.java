@@ -17,10 +17,10 @@ import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.schema.EventSchema;
+import io.akkord.persistence.store.ReadFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -164,7 +164,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
     /** The journal plugin itself could not read; this actor ends. */
     private void onUnreadable(Throwable failure) {
         context.getLog().error("the journal of the {} cannot be read", lives.name(), failure);
-        if (!UnreadableJournals.isPassing(failure)) {
+        if (ReadFailures.isDamage(failure)) {
             lives.recovered(
                     Optional.of(Damage.unreadable(lives.name(), journal.head().number(), failure)));
         }

@@ -1,18 +1,14 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
-import akka.pattern.CircuitBreakerOpenException;
-import akka.persistence.RecoveryTimedOut;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.postgres.PostgresProblems;
+import io.akkord.persistence.store.ReadFailures;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Graphs whose journals the plugin could not read: their supervisors ended while they recovered, and nobody was
@@ -31,9 +27,9 @@ public final class UnreadableJournals {
     /** The last gap that a replay has found, by persistence id. */
     private final Map<String, Damage> gaps = new ConcurrentHashMap<>();
 
-    /** Notes why a journal could not be read, unless it was merely slow or out of reach. */
+    /** Notes why a journal could not be read, if the failure proves damage. */
     void add(String graph, Damage damage, Throwable failure) {
-        if (isPassing(failure)) {
+        if (!ReadFailures.isDamage(failure)) {
             return;
         }
         findings.values().removeIf(finding -> !finding.isRecent());
@@ -51,19 +47,6 @@ public final class UnreadableJournals {
                         .filter(found -> found.kind() == Damage.Kind.GAP)
                         .filter(found -> !found.equals(gaps.put(found.persistenceId(), found)))
                         .isPresent();
-    }
-
-    /** Whether later the same may well work: nothing was found to be wrong with what is stored. */
-    public static boolean isPassing(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof RecoveryTimedOut
-                    || cause instanceof CircuitBreakerOpenException
-                    || cause instanceof TimeoutException
-                    || cause instanceof RejectedExecutionException) {
-                return true;
-            }
-        }
-        return PostgresProblems.isOutage(failure);
     }
 
     /** What was found in the last few seconds. */

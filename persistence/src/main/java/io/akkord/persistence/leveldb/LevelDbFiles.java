@@ -2,7 +2,9 @@ package io.akkord.persistence.leveldb;
 
 import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.ReadFailures;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -117,8 +119,10 @@ public final class LevelDbFiles {
                 throw insane(directory, manifest + " is empty");
             }
             return true;
-        } catch (IOException e) {
+        } catch (CharacterCodingException e) {
             throw insane(directory, e.toString());
+        } catch (IOException e) {
+            throw unavailable(e);
         }
     }
 
@@ -127,7 +131,24 @@ public final class LevelDbFiles {
                 + "; restore it from a backup, or move it away to begin with an empty one");
     }
 
+    /** Throws {@link JournalUnavailableException} unless the failure of LevelDB proves damage. */
+    static void requireDamage(Exception failure) {
+        if (!ReadFailures.isDamage(failure)) {
+            throw unavailable(failure);
+        }
+    }
+
+    private static JournalUnavailableException unavailable(Exception cause) {
+        return new JournalUnavailableException(
+                "the journal cannot be accessed at the moment: " + cause
+                        + "; check the disk, the permissions and the limit of open files, and try again",
+                cause);
+    }
+
     static JournalUnavailableException unopenable(Path directory, Exception cause) {
+        if (!ReadFailures.isDamage(cause)) {
+            return unavailable(cause);
+        }
         return new JournalUnavailableException(
                 "the journal " + directory + " cannot be opened: " + cause.getMessage() + "; restore it from a backup",
                 cause);

@@ -11,6 +11,8 @@ import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.ReadFailures;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
 import java.io.IOException;
@@ -50,10 +52,12 @@ final class LevelDbIndex implements GraphIndex {
             try {
                 done.complete(work.with(journal, new IndexKeys(journal.leveldb())));
             } catch (IOException | UncheckedIOException | DBException e) {
-                done.completeExceptionally(new IndexUnusableException(
-                        "the index of the journal " + journal.leveldbDir() + " cannot be used: " + e.getMessage()
-                                + "; run: akkord journal verify",
-                        e));
+                String message =
+                        "the index of the journal " + journal.leveldbDir() + " cannot be used: " + e.getMessage();
+                done.completeExceptionally(
+                        ReadFailures.isDamage(e)
+                                ? new IndexUnusableException(message + "; run: akkord journal verify", e)
+                                : new JournalUnavailableException(message, e));
             } catch (RuntimeException e) {
                 done.completeExceptionally(e);
             }

@@ -16,6 +16,7 @@ import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -351,7 +352,7 @@ public final class LevelDbJournal extends LeveldbJournal {
 
     private void requireOpen() {
         if (closing) {
-            throw new IllegalStateException("the journal is being closed, because its actor system stops");
+            throw new JournalUnavailableException("the journal is being closed, because its actor system stops");
         }
     }
 

@@ -58,6 +58,7 @@ public final class LevelDbJournalReader implements JournalStore {
         } catch (JournalUnavailableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
+            LevelDbFiles.requireDamage(e);
             return openDamaged(directory, copying, String.valueOf(e.getMessage()));
         }
     }

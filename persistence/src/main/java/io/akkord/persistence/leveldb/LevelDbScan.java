@@ -75,6 +75,7 @@ final class LevelDbScan {
         try {
             return step.get();
         } catch (RuntimeException e) {
+            LevelDbFiles.requireDamage(e);
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new UncheckedIOException(new IOException("LevelDB: " + cause.getMessage(), e));
         }

@@ -8,6 +8,7 @@ import io.akkord.persistence.store.JournalVersionException;
 import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,8 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
     /** Must be called before the journal is opened for the first time. */
     @Override
     public int read() {
-        if (!Files.exists(file())) {
-            if (Files.exists(journal.resolve("CURRENT"))) {
+        if (Files.notExists(file())) {
+            if (!Files.notExists(journal.resolve("CURRENT"))) {
                 return ClusterVersion.OLDEST;
             }
             raise(ClusterVersion.NEWEST);
@@ -40,11 +41,13 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
     private int stored() {
         try {
             return Integer.parseInt(Files.readString(file()).strip());
-        } catch (IOException | NumberFormatException e) {
+        } catch (CharacterCodingException | NumberFormatException e) {
             throw new JournalUnavailableException(
                     "the journal's version cannot be read from " + file() + ": " + e
                             + "; delete that file, and run: akkord upgrade",
                     e);
+        } catch (IOException e) {
+            throw LevelDbFiles.unopenable(journal, e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.akkord.persistence.postgres;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.ReadFailures;
 import io.akkord.persistence.store.StoredName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class PostgresJournalReader implements JournalStore {
     private final PostgresAccess access;
     private final Connection connection;
     private final Set<String> ids;
+    private final Savepoint opened;
 
     private PostgresJournalReader(PostgresAccess access, Connection connection) throws SQLException {
         this.access = access;
@@ -40,6 +43,7 @@ public final class PostgresJournalReader implements JournalStore {
         connection.setReadOnly(true);
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         this.ids = readIds();
+        this.opened = connection.setSavepoint();
     }
 
     /**
@@ -84,7 +88,7 @@ public final class PostgresJournalReader implements JournalStore {
                 return rows.next() ? rows.getLong(1) : 0;
             }
         } catch (SQLException e) {
-            throw new UncheckedIOException(new IOException(e));
+            throw failure(e);
         }
     }
 
@@ -101,7 +105,7 @@ public final class PostgresJournalReader implements JournalStore {
                 }
             }
         } catch (SQLException e) {
-            throw new UncheckedIOException(new IOException(e));
+            throw failure(e);
         }
     }
 
@@ -119,7 +123,7 @@ public final class PostgresJournalReader implements JournalStore {
                 page = index.names(connection, page.get(page.size() - 1).key(), NAMES_A_PAGE);
             }
         } catch (SQLException e) {
-            throw new UncheckedIOException(new IOException(e));
+            throw failure(e);
         }
     }
 
@@ -135,7 +139,20 @@ public final class PostgresJournalReader implements JournalStore {
             }
             return Optional.of(all);
         } catch (SQLException e) {
-            throw new UncheckedIOException(new IOException(e));
+            throw failure(e);
+        }
+    }
+
+    /** Callers take an {@link UncheckedIOException} for damage and read on, so the transaction has to stay usable. */
+    private RuntimeException failure(SQLException cause) {
+        if (!ReadFailures.isDamage(cause)) {
+            return PostgresProblems.explain(access, cause);
+        }
+        try {
+            connection.rollback(opened);
+            return new UncheckedIOException(new IOException(cause));
+        } catch (SQLException e) {
+            return PostgresProblems.explain(access, e);
         }
     }
 

@@ -56,6 +56,8 @@ public final class PostgresProblems {
             case READ_ONLY -> "the server is read-only (" + said + "); specify the primary";
             case "42P01", "3F000" -> missingSchema(access);
             case DUPLICATE -> "another process wrote to it concurrently (" + said + "); try again";
+            case "57014", "55P03" -> "the server cancelled a statement (" + said
+                    + "); try again, or raise the user's statement_timeout and lock_timeout";
             case "53300" -> "the server has no connection left (" + said + "); raise its max_connections, or lower "
                     + SETTINGS + "connections";
             default -> isOutage(cause)

@@ -71,7 +71,7 @@ public final class DatabaseFiles {
     }
 
     private Optional<Path> manifest(Path current) throws IOException {
-        if (!Files.exists(current)) {
+        if (Files.notExists(current)) {
             damages.add(FileDamage.at("CURRENT", 0, "the file is missing"));
             return Optional.empty();
         }
@@ -81,7 +81,7 @@ public final class DatabaseFiles {
             return Optional.empty();
         }
         Path manifest = directory.resolve(name);
-        if (!Files.exists(manifest)) {
+        if (Files.notExists(manifest)) {
             damages.add(FileDamage.at(name, 0, "the file is missing"));
             return Optional.empty();
         }

@@ -2,7 +2,6 @@ package io.akkord.cluster.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
@@ -98,7 +97,6 @@ class PostgresRepairTest {
     }
 
     private AkkordNode node() {
-        String settings = SharedServer.settings(journal) + "akkord.directory = \"" + directory + "\"";
-        return AkkordNode.start(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "local");
+        return SharedServer.node(journal, directory);
     }
 }

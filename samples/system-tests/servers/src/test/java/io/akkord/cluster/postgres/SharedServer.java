@@ -1,7 +1,10 @@
 package io.akkord.cluster.postgres;
 
+import com.typesafe.config.ConfigFactory;
+import io.akkord.cluster.node.AkkordNode;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** One server for all tests of this JVM, as it takes seconds to start; each test has a schema of its own in it. */
@@ -41,5 +44,11 @@ public final class SharedServer {
                 akkord.journal.postgresql.schema = "%s"
                 """
                 .formatted(access.url(), access.user(), access.password(), access.schema());
+    }
+
+    /** Starts a node in this JVM that uses the journal. */
+    static AkkordNode node(PostgresAccess journal, Path directory) {
+        String settings = settings(journal) + "akkord.directory = \"" + directory + "\"";
+        return AkkordNode.start(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "local");
     }
 }
