@@ -1,5 +1,7 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
@@ -7,6 +9,7 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.checkpoint.CheckpointException;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.checkpoint.ResultReader;
@@ -62,6 +65,7 @@ public final class Backup {
      * @param unfinished those of the graphs that go on after a restore
      * @param results stored results that the copies name
      * @param damaged histories that are left out
+     * @param unread for each other history that is left out, why it could not be copied
      * @param missing stored results that are left out, for people
      * @param stateBytes the size of the streams' state files
      * @param brokenStreams for each stream that cannot continue from the backup, the reason
@@ -74,6 +78,7 @@ public final class Backup {
             long events,
             long results,
             List<Damage> damaged,
+            Map<String, String> unread,
             List<String> missing,
             long stateBytes,
             Map<String, String> brokenStreams,
@@ -93,6 +98,7 @@ public final class Backup {
     private final List<CatalogueEvent.GraphOpened> open = new ArrayList<>();
     private final List<CatalogueEvent.GraphClosed> closed = new ArrayList<>();
     private final List<Damage> damaged = new ArrayList<>();
+    private final Map<String, String> unread = new LinkedHashMap<>();
     private final List<String> missing = new ArrayList<>();
     private final long nowMillis = System.currentTimeMillis();
     private long events;
@@ -165,6 +171,7 @@ public final class Backup {
                 events,
                 results,
                 damaged,
+                unread,
                 missing,
                 stateBytes,
                 brokenStreams,
@@ -185,6 +192,7 @@ public final class Backup {
         }
         List<String> flaws = new ArrayList<>();
         damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
+        unread.forEach((id, why) -> flaws.add("the history " + id + " was left out: " + why));
         brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is incomplete: " + flaw));
         long journal = BackupManifest.digest(
                 ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
@@ -218,9 +226,7 @@ public final class Backup {
                 if (stream.isEmpty() && !seen.contains(id)) {
                     new Copying(histories, id, target).run();
                 } else if (stream.isPresent() && seenStreams.add(stream.get())) {
-                    StreamCopy.Outcome copy = new StreamCopy(
-                                    stream.get(), cluster, directory.resolve("checkpoints"), spools())
-                            .take(journal);
+                    StreamCopy.Outcome copy = copyStream(stream.get(), journal);
                     for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
                         new Copying(histories, round.getKey(), target).add(round.getValue(), Optional.empty());
                     }
@@ -229,6 +235,25 @@ public final class Backup {
                 }
             }
         }
+    }
+
+    private StreamCopy.Outcome copyStream(String stream, Supplier<GraphJournal> journal) throws IOException {
+        try {
+            return new StreamCopy(stream, cluster, directory.resolve("checkpoints"), spools()).take(journal);
+        } catch (RuntimeException e) {
+            return new StreamCopy.Outcome(Map.of(), 0, Optional.of("it is left out: " + reasonToLeaveOut(e)));
+        }
+    }
+
+    /** Describes the failure to copy one graph or stream. A failure of the whole cluster or of the target is rethrown. */
+    private static String reasonToLeaveOut(RuntimeException failure) {
+        if (failure instanceof ClusterUnavailableException
+                || failure instanceof UncheckedIOException
+                || failure instanceof CheckpointException
+                || Thread.currentThread().isInterrupted()) {
+            throw failure;
+        }
+        return failure instanceof AkkordException ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
     /** One history and its stored results. */
@@ -246,14 +271,22 @@ public final class Backup {
             this.copies = new ResultCopies(id, checkpoints);
         }
 
+        /** A history that cannot be copied is tried again with the next listing. */
         void run() {
-            histories.readAgainIfChanged(id, () -> {
-                try {
-                    add(HistoryCopy.of(histories, id, spools().resolve("history")), source);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
+            try {
+                histories.readAgainIfChanged(id, this::copy);
+                unread.remove(id);
+            } catch (RuntimeException e) {
+                unread.put(id, reasonToLeaveOut(e));
+            }
+        }
+
+        private void copy() {
+            try {
+                add(HistoryCopy.of(histories, id, spools().resolve("history")), source);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         void add(HistoryCopy history, Optional<ResultSource> stored) throws IOException {

@@ -4,9 +4,9 @@ import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.checkpoint.SupportFiles;
-import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -68,8 +68,7 @@ final class StateMirror {
         } catch (NoSuchFileException deleted) {
             // The caller finds that the file has no size.
         } catch (IOException e) {
-            throw new JournalUnavailableException(
-                    copy + " cannot be written: " + e + "; check the free disk space and the permissions", e);
+            throw new UncheckedIOException(e);
         }
     }
 }

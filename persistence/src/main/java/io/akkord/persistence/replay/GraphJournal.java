@@ -15,6 +15,7 @@ import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.ReadFailures;
 import io.akkord.persistence.store.StoredName;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -116,12 +117,17 @@ public final class GraphJournal implements AutoCloseable {
     public Map<Long, ChainPosition> marks(String persistenceId, Set<Long> numbers) {
         Map<Long, ChainPosition> found = new TreeMap<>();
         Chain chain = new Chain(persistenceId, null);
-        if (!numbers.isEmpty()) {
+        if (numbers.isEmpty()) {
+            return found;
+        }
+        try {
             store.forEach(persistenceId, entry -> {
                 if (chain.accept(entry.record()).isPresent() && numbers.contains(entry.sequenceNumber())) {
                     found.put(entry.sequenceNumber(), chain.head());
                 }
             });
+        } catch (UncheckedIOException e) {
+            ReadFailures.rethrowUnlessDamage(e);
         }
         return found;
     }

@@ -5,7 +5,6 @@ import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
-import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -17,7 +16,7 @@ public final class CheckpointLedger {
     /** The values that the graph had been given when it ended. It needs them again if it is resumed. */
     private final Map<Integer, Integer> given = new TreeMap<>();
 
-    private final ByteArrayOutputStream state = new ByteArrayOutputStream();
+    private final RestatedState state = new RestatedState();
 
     /** Takes the next event. */
     public void apply(GraphEvent event) {
@@ -41,19 +40,15 @@ public final class CheckpointLedger {
         } else if (event instanceof GraphEvent.GraphResumed) {
             digests.putAll(given);
         } else if (event instanceof GraphEvent.GraphRestated restated) {
-            restate(restated);
+            state.add(restated).ifPresent(this::restate);
         } else if (event instanceof GraphEvent.GraphPruned) {
             digests.clear();
         }
     }
 
-    private void restate(GraphEvent.GraphRestated restated) {
-        state.writeBytes(restated.state());
-        if (restated.last()) {
-            digests.clear();
-            digests.putAll(GraphState.fromSnapshot(state.toByteArray()).checkpointed());
-            state.reset();
-        }
+    private void restate(GraphState restated) {
+        digests.clear();
+        digests.putAll(restated.checkpointed());
     }
 
     private void note(Given value) {

@@ -7,7 +7,6 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
 public final class CodeLedger {
 
     private final List<byte[]> parts = new ArrayList<>();
-    private final ByteArrayOutputStream state = new ByteArrayOutputStream();
+    private final RestatedState state = new RestatedState();
 
     /** A segment is decoded only if the graph turns out to need its code. */
     private Supplier<String> program = () -> "";
@@ -41,7 +40,7 @@ public final class CodeLedger {
         } else if (event instanceof GraphEvent.ScheduleSet set) {
             scheduled = set.run();
         } else if (event instanceof GraphEvent.GraphRestated restated) {
-            restate(restated);
+            state.add(restated).ifPresent(this::restate);
         } else if (event instanceof GraphEvent.GraphPruned) {
             program = () -> "";
             scheduled = new byte[0];
@@ -49,16 +48,10 @@ public final class CodeLedger {
         }
     }
 
-    private void restate(GraphEvent.GraphRestated restated) {
-        if (restated.index() == 0) {
-            state.reset();
-        }
-        state.writeBytes(restated.state());
-        if (restated.last()) {
-            GraphView view = GraphState.fromSnapshot(state.toByteArray()).view();
-            program = view.graph().program()::hash;
-            scheduled = view.schedule().run();
-        }
+    private void restate(GraphState restated) {
+        GraphView view = restated.view();
+        program = view.graph().program()::hash;
+        scheduled = view.schedule().run();
     }
 
     private static String programOf(byte[] segment) {

@@ -61,7 +61,8 @@ public sealed interface Finding {
     /**
      * Something else that graphs need to continue.
      *
-     * @param kind {@code code} for the sent code of a graph, {@code stream} for the state of a stream, or {@code backup} for what a backup has left out
+     * @param kind {@code code} for the sent code of a graph, {@code stream} for the state of a stream,
+     *     {@code graph} for a graph whose needs are unknown, or {@code backup} for what a backup has left out
      * @param name that of the graph, the stream or the backup
      */
     record Support(String kind, String name, Optional<String> problem) implements Finding {

@@ -1,6 +1,5 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -122,9 +121,7 @@ public final class JournalCheck {
             ids.forEach(id -> check(histories, id));
             checkNames(histories, wanted, finding -> tell(histories, finding));
             StateCheck.run(histories, id -> historiesWhole && wanted.test(id), finding -> tell(histories, finding));
-            if (historiesWhole) {
-                checkStreams(histories, wanted);
-            }
+            checkStreams(histories, wanted);
             if (!files.damages().isEmpty()) {
                 histories.requireUnchanged();
             }
@@ -153,21 +150,14 @@ public final class JournalCheck {
     }
 
     private void check(GraphJournal histories, String id) {
-        CheckpointLedger stored = new CheckpointLedger();
-        CodeLedger sent = new CodeLedger();
+
         long[] events = new long[1];
-        Optional<Damage> damage = histories.forEach(id, schemaOf(id), event -> {
-            events[0] = event.number();
-            if (event.event() instanceof GraphEvent fact) {
-                stored.apply(fact);
-                sent.apply(fact);
-            }
-        });
+        Optional<Damage> damage = histories.forEach(id, schemaOf(id), event -> events[0] = event.number());
         historiesWhole &= damage.isEmpty();
         tell(histories, new Finding.History(id, events[0], damage, damage.flatMap(found -> place(histories, found))));
         checkSnapshots(histories, id);
         if (GraphHistories.isGraph(id)) {
-            store.graph(GraphHistories.graphOf(id), stored, sent, finding -> tell(histories, finding));
+            store.graph(histories, id, finding -> tell(histories, finding));
         }
     }
 
@@ -203,7 +193,8 @@ public final class JournalCheck {
 
     private void checkStreams(GraphJournal histories, Predicate<String> wanted) {
         try {
-            Optional<BackupManifest> manifest = BackupManifest.of(histories, journal);
+            Optional<BackupManifest> manifest =
+                    historiesWhole ? BackupManifest.of(histories, journal) : Optional.empty();
             store.streams(histories)
                     .run(
                             wanted,

@@ -6,9 +6,12 @@ import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.ReadFailures;
 import io.akkord.persistence.store.StoreLocation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,25 +60,37 @@ public final class StoreCheck {
                     .filter(GraphHistories::isGraph)
                     .filter(wanted)
                     .sorted()
-                    .forEach(id -> {
-                        CheckpointLedger stored = new CheckpointLedger();
-                        CodeLedger sent = new CodeLedger();
-                        histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
-                            stored.apply(event.event());
-                            sent.apply(event.event());
-                        });
-                        graph(GraphHistories.graphOf(id), stored, sent, findings);
-                    });
+                    .forEach(id -> graph(histories, id, findings));
             streams(histories).run(wanted, Map.of(), findings);
         }
     }
 
-    void graph(GraphId graph, CheckpointLedger stored, CodeLedger sent, Consumer<Finding> findings) {
+    /** Checks the results and the code of one graph. A history that cannot be interpreted is a finding too. */
+    void graph(GraphJournal histories, String id, Consumer<Finding> findings) {
+        GraphId graph = GraphHistories.graphOf(id);
+        CheckpointLedger stored = new CheckpointLedger();
+        CodeLedger sent = new CodeLedger();
+        List<String> programs;
+        try {
+            histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
+                stored.apply(event.event());
+                sent.apply(event.event());
+            });
+            programs = sent.programs(graph);
+        } catch (RuntimeException e) {
+            ReadFailures.rethrowUnlessDamage(e);
+            findings.accept(new Finding.Support(
+                    "graph",
+                    graph.value(),
+                    Optional.of(
+                            "its results and code were not checked, because its events cannot be interpreted: " + e)));
+            return;
+        }
+
         stored.digests()
                 .forEach((task, digest) -> findings.accept(
                         new Finding.Checkpoint(graph.value(), task, results.problem(graph, task, digest))));
-        sent.programs(graph)
-                .forEach(program -> findings.accept(new Finding.Support("code", graph.value(), code.problem(program))));
+        programs.forEach(program -> findings.accept(new Finding.Support("code", graph.value(), code.problem(program))));
     }
 
     StreamCheck streams(GraphJournal histories) {

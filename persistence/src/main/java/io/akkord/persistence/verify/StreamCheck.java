@@ -13,6 +13,7 @@ import io.akkord.persistence.replay.RunRecord;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.ReadFailures;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -48,9 +49,20 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
                                 .add(id)));
         streams.forEach((stream, rounds) -> {
             if (rounds.stream().anyMatch(wanted)) {
-                findings.accept(new Finding.Support("stream", stream, problem(stream, recordedBytes(rounds), listed)));
+                findings.accept(new Finding.Support("stream", stream, problem(stream, rounds, listed)));
             }
         });
+    }
+
+    private Optional<String> problem(String stream, List<String> rounds, Map<String, Long> listed) {
+        long neededBytes;
+        try {
+            neededBytes = recordedBytes(rounds);
+        } catch (RuntimeException e) {
+            ReadFailures.rethrowUnlessDamage(e);
+            return Optional.of("its state was not checked, because its events cannot be interpreted: " + e);
+        }
+        return problem(stream, neededBytes, listed);
     }
 
     private Optional<String> problem(String stream, long neededBytes, Map<String, Long> listed) {
@@ -90,8 +102,10 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
     private long recordedBytes(List<String> newestFirst) {
         for (String id : newestFirst) {
             List<StoredEvent<GraphEvent>> events = new ArrayList<>();
-            histories.forEach(id, GraphEventSchema.INSTANCE, events::add);
-            if (events.stream().noneMatch(stored -> stored.event() instanceof GraphEvent.GraphSubmitted)) {
+            boolean isDamaged = histories
+                    .forEach(id, GraphEventSchema.INSTANCE, events::add)
+                    .isPresent();
+            if (isDamaged || events.stream().noneMatch(stored -> stored.event() instanceof GraphEvent.GraphSubmitted)) {
                 return 0;
             }
             RunRecord round = new RunRecord();

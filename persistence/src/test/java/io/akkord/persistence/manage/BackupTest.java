@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
@@ -14,6 +16,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.checkpoint.CodeFiles;
@@ -22,13 +25,13 @@ import io.akkord.persistence.checkpoint.ResultReader;
 import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
-import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
+import io.akkord.persistence.verify.StoreCheck;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +41,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -219,7 +223,8 @@ class BackupTest {
             return Optional.empty();
         });
 
-        assertThat(report).isEqualTo(new Backup.Report(1, 1, 1, 0, List.of(), List.of(), 0, Map.of(), 0, List.of()));
+        assertThat(report)
+                .isEqualTo(new Backup.Report(1, 1, 1, 0, List.of(), Map.of(), List.of(), 0, Map.of(), 0, List.of()));
         assertThat(copied()).containsExactlyInAnyOrder("graph|new", "catalogue");
     }
 
@@ -238,14 +243,72 @@ class BackupTest {
     }
 
     @Test
+    void aHistoryThatWasCompactedSeveralTimesIsCopiedAndVerified() {
+        write("g", BEGUN, restated(2, 1), restated(3, 2), restated(4, 3));
+
+        assertThat(take(stream).unread()).isEmpty();
+        assertThat(copied()).contains("graph|g");
+        assertThat(damage()).isEmpty();
+    }
+
+    /** The index is never 0, because the carried results come first. */
+    private static GraphEvent restated(long number, long epoch) {
+        GraphState state = new GraphState();
+        state.apply(new GraphEvent.EpochStarted(epoch, "here", 1));
+        return new GraphEvent.GraphRestated(number, 1, state.toSnapshot(), true);
+    }
+
+    @Test
+    void graphsAndStreamsWhoseEventsMakeNoSenseAreNamedAndTheOthersAreCopiedAndVerified() {
+        GraphEvent nonsense = new GraphEvent.GraphRestated(2, 1, VALUE, true);
+        stream.move();
+        write(stream.id(2), BEGUN, nonsense);
+        write("bad", BEGUN, nonsense);
+        write("whole", BEGUN, stored(0), ENDED);
+
+        Backup.Report report = take(stream);
+        assertThat(report.unread()).containsOnlyKeys("graph|bad");
+        assertThat(report.brokenStreams()).containsOnlyKeys("s");
+        assertThat(copied()).containsExactlyInAnyOrder("graph|whole", "catalogue");
+        assertThat(damage()).anyMatch(problem -> problem.contains("graph|bad was left out"));
+
+        List<Finding> findings = new ArrayList<>();
+        new StoreCheck(StoreLocation.of(directory.resolve("backup/checkpoints")), bytes -> null)
+                .run(() -> GraphJournal.of(new Store()), id -> true, findings::add);
+        assertThat(findings)
+                .contains(new Finding.Checkpoint("whole", 0, Optional.empty()))
+                .anyMatch(each -> each instanceof Finding.Support bad
+                        && bad.name().equals("bad")
+                        && bad.problem().isPresent());
+    }
+
+    @Test
+    void aGraphThatTheCoordinatorCannotServeIsTriedAgainAndIsNotCalledDamaged() {
+        write("never", BEGUN, stored(0), ENDED);
+        write("later", BEGUN, stored(0), ENDED);
+        Set<GraphId> asked = new HashSet<>();
+
+        Backup.Report report = take((graph, task, reader) -> {
+            if (asked.add(graph) || graph.value().equals("never")) {
+                throw new AkkordException("timed out");
+            }
+            return give(VALUE, reader);
+        });
+
+        assertThat(report.unread()).isEqualTo(Map.of("graph|never", "timed out"));
+        assertThat(report.damaged()).isEmpty();
+        assertThat(copied()).containsExactlyInAnyOrder("graph|later", "catalogue");
+    }
+
+    @Test
     void aBackupThatBreaksOffLeavesNothing() {
         write("g", BEGUN, ENDED);
         afterEachEvent = () -> {
-            throw new HistoryChangedException("graph|g", 2);
+            throw new ClusterUnavailableException("no coordinator answered");
         };
 
         assertThatThrownBy(() -> take((graph, task, reader) -> Optional.empty()))
-                .isInstanceOf(HistoryChangedException.class);
+                .isInstanceOf(ClusterUnavailableException.class);
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -71,6 +71,7 @@ final class JournalBackupCommand implements Callable<Integer> {
             boolean servesCode = RuntimeSession.of(access.session()).supports(ClusterFeature.CODE_DOWNLOAD);
             sayMissingCode(report.missingCode(), servesCode);
             return report.missing().isEmpty()
+                            && report.unread().isEmpty()
                             && (report.missingCode().isEmpty() || !servesCode)
                             && report.brokenStreams().isEmpty()
                     ? ExitCode.of(report.damaged())
@@ -90,6 +91,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                 .put("stateBytes", report.stateBytes())
                 .put("brokenStreams", report.brokenStreams().keySet())
                 .put("missing", report.missing())
+                .put("unread", report.unread().keySet())
                 .put(
                         "damaged",
                         report.damaged().stream().map(Damage::persistenceId).toList());
@@ -113,6 +115,8 @@ final class JournalBackupCommand implements Callable<Integer> {
                 .forEach(
                         (stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
+        report.unread()
+                .forEach((id, why) -> terminal.error("left out of the backup: " + id + " could not be copied: " + why));
         if (!report.missing().isEmpty()) {
             terminal.error(HumanFormat.count(report.missing().size(), "stored result is", "stored results are")
                     + " left out because the coordinator has no intact copy, starting with the result of "
