@@ -135,8 +135,7 @@ public final class GraphDirectory {
     /** The catalogue also knows the graphs that the index lacks while it is built, or that a damaged journal has lost. */
     private Stream<String> catalogued() {
         CatalogueReply reply = await(AskPattern.<CatalogueCommand, CatalogueReply>ask(
-                        node.catalogue(), CatalogueCommand.ListGraphs::new, ANSWER_WITHIN, system.scheduler())
-                .exceptionally(silent -> new CatalogueReply.Listing(List.of(), List.of())));
+                node.catalogue(), CatalogueCommand.ListGraphs::new, INDEX_WITHIN, system.scheduler()));
         if (reply instanceof CatalogueReply.Listing all) {
             return Stream.concat(all.open().stream(), all.closed().stream());
         }

@@ -53,8 +53,8 @@ public final class WorkerIdentity {
         try {
             return !startOf(pid).equals(parts[2]);
         } catch (IOException e) {
-            // It may have ended, or this process may have no file to spare.
-            return ProcessHandle.of(pid).isEmpty();
+            // This process may have no file descriptor to spare. ProcessHandle would need one too.
+            return Files.notExists(Path.of("/proc/" + pid));
         }
     }
 
