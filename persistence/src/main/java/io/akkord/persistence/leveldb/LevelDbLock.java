@@ -1,17 +1,15 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lock of a LevelDB directory: who holds it, and held by a tool that changes what lies there, so that nobody opens it
@@ -19,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>LevelDB locks the file {@code LOCK} with {@code fcntl}, and {@link FileChannel#tryLock} uses the same, so each sees
  * the other's. Such locks belong to a process, and a process that closes <i>any</i> descriptor of the file loses them: so
- * the file is never opened if this very process may hold it, and tools that only read never open it at all.
+ * only the owner of its {@link FileClaim} opens the file, and tools that only read never open it at all.
  */
 public final class LevelDbLock implements AutoCloseable {
 
     private static final Path LOCKS = Path.of("/proc/locks");
 
     private final Path directory;
-    private final FileChannel channel;
+    private final FileClaim claim;
 
-    private LevelDbLock(Path directory, FileChannel channel) {
+    private LevelDbLock(Path directory, FileClaim claim) {
         this.directory = directory;
-        this.channel = channel;
+        this.claim = claim;
     }
 
     /**
@@ -45,19 +43,17 @@ public final class LevelDbLock implements AutoCloseable {
         if (holder.isPresent()) {
             throw locked(directory, holder);
         }
-        FileChannel channel = null;
         try {
-            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (channel.tryLock() != null) {
-                return new LevelDbLock(directory, channel);
+            FileClaim claim = FileClaim.tryLock(file);
+            if (claim == null) {
+                throw locked(
+                        directory,
+                        isClaimed(file)
+                                ? OptionalLong.of(ProcessHandle.current().pid())
+                                : holder(directory));
             }
-            channel.close();
-            throw locked(directory, holder(directory));
-        } catch (OverlappingFileLockException e) {
-            close(channel);
-            throw locked(directory, OptionalLong.of(ProcessHandle.current().pid()));
+            return new LevelDbLock(directory, claim);
         } catch (IOException e) {
-            close(channel);
             throw new JournalUnavailableException(
                     "the journal's lock " + file + " cannot be taken: " + e
                             + "; check that the directory exists and that this user may write there",
@@ -65,11 +61,16 @@ public final class LevelDbLock implements AutoCloseable {
         }
     }
 
-    private static void close(@Nullable FileChannel channel) {
+    private static boolean isClaimed(Path file) throws IOException {
+        try (FileClaim free = FileClaim.tryClaim(file)) {
+            return free == null;
+        }
+    }
+
+    /** Lets LevelDB take the lock. Everybody else in this process is still refused until {@link #close}. */
+    void handOver() {
         try {
-            if (channel != null) {
-                channel.close();
-            }
+            claim.unlock();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -82,18 +83,15 @@ public final class LevelDbLock implements AutoCloseable {
 
     @Override
     public void close() {
-        close(channel);
+        try {
+            claim.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Path fileOf(Path directory) {
         return directory.resolve("LOCK");
-    }
-
-    /** Fails if the directory is open, here or in another process. */
-    static void requireFree(Path directory) {
-        if (Files.exists(fileOf(directory))) {
-            hold(directory).close();
-        }
     }
 
     /** The process that has the directory open, as far as the kernel tells; opens nothing in the directory. */

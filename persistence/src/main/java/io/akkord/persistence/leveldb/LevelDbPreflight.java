@@ -20,8 +20,7 @@ import org.iq80.leveldb.Options;
  * <p>Checks in this order: the directory and the one of its marks can be made; enough space is free; files can
  * be written and synced; no process
  * has it open; its files belong together; the native library loads; LevelDB opens it. It then restores the
- * marks that a crash has left unsynced. Takes a fraction of a second. Call
- * it while nothing in this process has the directory open.
+ * marks that a crash has left unsynced. Takes a fraction of a second.
  */
 public final class LevelDbPreflight {
 
@@ -46,13 +45,32 @@ public final class LevelDbPreflight {
      * @throws JournalUnavailableException with the first finding
      */
     public static void check(Path directory, long minFreeBytes, boolean nativeLibrary) {
+        reserve(directory, minFreeBytes, nativeLibrary).close();
+    }
+
+    /**
+     * Runs the {@linkplain #check(Path, long, boolean) checks} for a node that will open the journal. Other nodes and tools
+     * in this process are refused until the result is closed, which must happen after the journal is closed.
+     */
+    public static LevelDbLock reserve(Path directory, long minFreeBytes, boolean nativeLibrary) {
         Path marks = HighWaterMark.directoryBeside(directory);
         make(directory);
         make(marks);
         requireSpace(directory, minFreeBytes);
         probe(directory);
         probe(marks);
-        LevelDbLock.requireFree(directory);
+        LevelDbLock lock = LevelDbLock.hold(directory);
+        try {
+            lock.handOver();
+            requireOpenable(directory, nativeLibrary);
+            return lock;
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static void requireOpenable(Path directory, boolean nativeLibrary) {
         boolean hasData = LevelDbFiles.requireSane(directory);
         if (nativeLibrary) {
             loadNative();

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.LedgerNode;
 import io.akkord.persistence.schema.SampleEvents;
 import io.akkord.persistence.store.JournalUnavailableException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +58,7 @@ class LevelDbPreflightTest {
     void aMissingDirectoryIsMadeWithItsParents() throws Exception {
         LevelDbPreflight.check(journal(), 0);
 
-        assertThat(journal()).isEmptyDirectory();
+        assertThat(LevelDbFiles.data(journal())).isEmpty();
     }
 
     @Test
@@ -112,6 +115,42 @@ class LevelDbPreflightTest {
             assertThat(LevelDbLock.holder(journal()))
                     .isEqualTo(OptionalLong.of(ProcessHandle.current().pid()));
         }
+    }
+
+    @Test
+    void aReservedJournalIsRefusedAlthoughTheKernelNamesNoHolder() {
+        try (LevelDbLock reserved = LevelDbPreflight.reserve(journal(), 0, true)) {
+            assertThat(LevelDbLock.holder(journal())).isEmpty();
+            assertRefused("is open in this process");
+        }
+        LevelDbPreflight.check(journal(), 0);
+    }
+
+    @Test
+    void aRefusalThroughALinkOrAnotherClassLoaderKeepsOtherProcessesOut() throws Exception {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), Files.createDirectories(journal()));
+        URL[] api = {FileClaim.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (LevelDbLock held = LevelDbLock.hold(journal());
+                URLClassLoader other = new URLClassLoader(api, null)) {
+            assertThat(FileClaim.tryLock(link.resolve("LOCK"))).isNull();
+            assertThat(other.loadClass(FileClaim.class.getName())
+                            .getMethod("tryLock", Path.class)
+                            .invoke(null, journal().resolve("LOCK")))
+                    .isNull();
+
+            assertThat(PreflightProcess.run(journal())).contains("is open in");
+        }
+    }
+
+    @Test
+    void aVersionThatCannotBeReadIsNotGuessed() throws Exception {
+        write(1);
+        Path version = HighWaterMark.directoryBeside(journal()).resolve("version");
+        Files.createSymbolicLink(version, version);
+
+        assertThatThrownBy(new LevelDbVersion(journal())::read)
+                .hasMessageContaining("try again")
+                .hasMessageNotContaining("delete");
     }
 
     @Test

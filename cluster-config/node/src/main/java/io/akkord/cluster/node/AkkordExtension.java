@@ -91,7 +91,7 @@ public final class AkkordExtension implements Extension {
         }
         NodePlan plan = SettingsReader.read(withRoles(system));
         IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.NODE));
-        Preflight.check(plan);
+        system.classicSystem().registerOnTermination(Preflight.check(plan));
         NodeStatus vitals = new NodeStatus();
         HttpSettings.read(plan.config())
                 .map(settings -> AkkordNode.openPort(settings, plan, vitals))

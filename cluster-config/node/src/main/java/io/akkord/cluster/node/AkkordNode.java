@@ -46,6 +46,7 @@ public final class AkkordNode implements AutoCloseable {
     private final NodeStatus vitals = new NodeStatus();
     private volatile @Nullable HttpPort http;
     private volatile @Nullable WorkerProcesses processes;
+    private volatile Runnable releaseJournal = () -> {};
     private boolean closed;
 
     private AkkordNode(NodePlan plan, ClassLoader userClasses, NodeActors entry, AbandonedGraphs leftovers) {
@@ -154,10 +155,16 @@ public final class AkkordNode implements AutoCloseable {
             NodePlan plan, ClassLoader userClasses, NodeActors actors, AbandonedGraphs leftovers) {
         Optional<HttpSettings> http = HttpSettings.read(plan.config());
         try (ActorSystems.First system = new ActorSystems.First(plan)) {
-            Preflight.check(plan);
-            AkkordNode node = new AkkordNode(plan, userClasses, actors, leftovers);
-            node.begin(http, system);
-            return node;
+            Runnable releaseJournal = Preflight.check(plan);
+            try {
+                AkkordNode node = new AkkordNode(plan, userClasses, actors, leftovers);
+                node.releaseJournal = releaseJournal;
+                node.begin(http, system);
+                return node;
+            } catch (RuntimeException e) {
+                releaseJournal.run();
+                throw e;
+            }
         }
     }
 
@@ -255,6 +262,7 @@ public final class AkkordNode implements AutoCloseable {
         host.ifPresent(NodeActors.Host::announceClose);
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::announceClose);
         life.end();
+        releaseJournal.run();
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::close);
         Optional.ofNullable(http).ifPresent(HttpPort::close);
         release();

@@ -41,10 +41,11 @@ final class Preflight {
     /**
      * Makes the directories of the node and tries its journal.
      *
+     * @return gives up the node's claim to its journal, and must be run once the journal is closed
      * @throws io.akkord.persistence.store.JournalUnavailableException if the journal cannot be used
      * @throws NodeStartException if another directory, or the bucket of the checkpoints, cannot be
      */
-    static void check(NodePlan plan) {
+    static Runnable check(NodePlan plan) {
         Storage storage = plan.settings().storage();
         if (plan.is(Role.COORDINATOR) || plan.is(Role.WORKER)) {
             FileNameEncoding.requireKnown(plan.directory());
@@ -61,11 +62,18 @@ final class Preflight {
         if (stores && checkpoints.isEmpty()) {
             probe(new Bucket(storage.checkpoints(), false));
         }
-        if (plan.is(Role.COORDINATOR)) {
-            checkJournal(plan, storage);
-        }
-        if (stores) {
-            checkpoints.ifPresent(directory -> make("akkord.storage.checkpoints", directory));
+        Runnable release = plan.is(Role.COORDINATOR) ? reserveJournal(plan, storage) : () -> {};
+        try {
+            if (plan.is(Role.COORDINATOR) && plan.database().isEmpty()) {
+                tidyBesideJournal(storage);
+            }
+            if (stores) {
+                checkpoints.ifPresent(directory -> make("akkord.storage.checkpoints", directory));
+            }
+            return release;
+        } catch (RuntimeException e) {
+            release.run();
+            throw e;
         }
     }
 
@@ -132,19 +140,22 @@ final class Preflight {
         }
     }
 
-    private static void checkJournal(NodePlan plan, Storage storage) {
+    private static Runnable reserveJournal(NodePlan plan, Storage storage) {
         if (plan.database().isPresent()) {
             new PostgresSchema(plan.database().get()).check("akkord preflight");
-        } else {
-            JournalEdit.finish(storage.journal());
-            LevelDbPreflight.check(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan));
-            make("akkord.storage.snapshots", storage.snapshots());
-            setForeignSnapshotsAside(storage);
-
-            // This coordinator is the only one, and has no graphs yet.
-            new TransientNotes(HighWaterMark.directoryBeside(storage.journal()))
-                    .deleteResults(new CheckpointStore(storage.checkpoints()));
+            return () -> {};
         }
+        JournalEdit.finish(storage.journal());
+        return LevelDbPreflight.reserve(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan))::close;
+    }
+
+    private static void tidyBesideJournal(Storage storage) {
+        make("akkord.storage.snapshots", storage.snapshots());
+        setForeignSnapshotsAside(storage);
+
+        // This coordinator is the only one, and has no graphs yet.
+        new TransientNotes(HighWaterMark.directoryBeside(storage.journal()))
+                .deleteResults(new CheckpointStore(storage.checkpoints()));
     }
 
     /** Whether it is the native one; the other must have been accepted. */

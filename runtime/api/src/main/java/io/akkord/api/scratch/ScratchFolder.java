@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -93,7 +94,7 @@ public final class ScratchFolder implements AutoCloseable {
             try (FileChannel other = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
                 return other.tryLock() != null;
             }
-        } catch (IOException unknown) {
+        } catch (IOException | OverlappingFileLockException unknown) {
             return false;
         }
     }

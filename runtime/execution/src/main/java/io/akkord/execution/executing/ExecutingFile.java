@@ -1,5 +1,6 @@
 package io.akkord.execution.executing;
 
+import io.akkord.api.scratch.FileClaim;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandles;
@@ -15,8 +16,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +34,6 @@ public final class ExecutingFile implements AutoCloseable {
     /** Rows beyond the slots: for threads that were given up and still run. */
     private static final int SPARE_ROWS = 64;
 
-    /** Files of this process. Opening one of them a second time and closing that would give up its lock. */
-    static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
-
     private final @Nullable Path file;
     private final @Nullable FileChannel channel;
     private final ByteBuffer memory;
@@ -48,6 +44,7 @@ public final class ExecutingFile implements AutoCloseable {
     private final String[] places = new String[ExecutingLayout.GRAPHS];
     private final int capacity;
     private int nextPlace;
+    private @Nullable FileClaim claim;
 
     private ExecutingFile(@Nullable Path file, @Nullable FileChannel channel, ByteBuffer memory, int capacity) {
         this.file = file;
@@ -63,10 +60,9 @@ public final class ExecutingFile implements AutoCloseable {
         Path file = ExecutingLayout.file(directory, workerId).toAbsolutePath();
         try {
             Files.createDirectories(directory);
-            OWN.add(file);
-            return create(file, rows);
+            return claimAndCreate(file, rows);
         } catch (IOException e) {
-            OWN.remove(file);
+
             log.warn(
                     "{} cannot be created ({}): if this process crashes, the tasks that it was running"
                             + " cannot be identified; set"
@@ -74,6 +70,21 @@ public final class ExecutingFile implements AutoCloseable {
                     file,
                     e.toString());
             return new ExecutingFile(null, null, ByteBuffer.allocateDirect(ExecutingLayout.size(rows)), rows);
+        }
+    }
+
+    private static ExecutingFile claimAndCreate(Path file, int rows) throws IOException {
+        FileClaim claim = FileClaim.tryClaim(file);
+        if (claim == null) {
+            throw new IOException("another worker of this process uses it");
+        }
+        try {
+            ExecutingFile made = create(file, rows);
+            made.claim = claim;
+            return made;
+        } catch (IOException | RuntimeException e) {
+            claim.close();
+            throw e;
         }
     }
 
@@ -234,12 +245,11 @@ public final class ExecutingFile implements AutoCloseable {
         if (file == null || channel == null) {
             return;
         }
-        try {
+        try (FileClaim held = claim;
+                channel) {
             Files.deleteIfExists(file);
-            channel.close();
         } catch (IOException e) {
             log.warn("{} cannot be deleted: {}", file, e.toString());
         }
-        OWN.remove(file);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.execution.executing;
 
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerDeath;
 import java.io.IOException;
@@ -69,11 +70,20 @@ public final class ExecutingFiles {
         }
     }
 
-    /** Synchronized, because the JDK refuses two attempts of one process to lock the same file. */
+    /** Synchronized, so that a reader does not take the claim of another reader for a living worker. */
     private static synchronized Optional<WorkerDeath> read(Path file, Predicate<ByteBuffer> wanted) {
-        if (ExecutingFile.OWN.contains(file)) {
+        try (FileClaim claim = FileClaim.tryClaim(file)) {
+            return claim == null ? Optional.empty() : readClaimed(file, wanted);
+        } catch (NoSuchFileException e) {
+            // The worker stopped normally and removed its file in the meantime.
+            return Optional.empty();
+        } catch (IOException e) {
+            log.warn("{} cannot be read: {}", file, e.toString());
             return Optional.empty();
         }
+    }
+
+    private static Optional<WorkerDeath> readClaimed(Path file, Predicate<ByteBuffer> wanted) throws IOException {
         try (FileChannel channel = new RandomAccessFile(file.toFile(), "rw").getChannel();
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
@@ -88,12 +98,6 @@ public final class ExecutingFiles {
             return isWhole(bytes) && wanted.test(bytes)
                     ? Optional.of(death(ExecutingLayout.workerOf(file), bytes))
                     : Optional.empty();
-        } catch (NoSuchFileException e) {
-            // The worker stopped normally and removed its file in the meantime.
-            return Optional.empty();
-        } catch (IOException e) {
-            log.warn("{} cannot be read: {}", file, e.toString());
-            return Optional.empty();
         }
     }
 

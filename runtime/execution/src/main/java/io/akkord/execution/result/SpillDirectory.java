@@ -1,16 +1,12 @@
 package io.akkord.execution.result;
 
 import io.akkord.api.SettingsException;
+import io.akkord.api.scratch.FileClaim;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +22,10 @@ final class SpillDirectory implements AutoCloseable {
     static final String UNFINISHED = ".part";
 
     private final Path directory;
-    private final FileChannel lockFile;
+    private final FileClaim lockFile;
     private final AtomicLong files = new AtomicLong();
 
-    private SpillDirectory(Path directory, FileChannel lockFile) {
+    private SpillDirectory(Path directory, FileClaim lockFile) {
         this.directory = directory;
         this.lockFile = lockFile;
     }
@@ -37,26 +33,21 @@ final class SpillDirectory implements AutoCloseable {
     static SpillDirectory open(Path directory) {
         try {
             Files.createDirectories(directory);
-            FileChannel channel = FileChannel.open(
-                    directory.resolve("spill.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (lock(channel) == null) {
-                channel.close();
+            FileClaim lock = FileClaim.tryLock(directory.resolve("spill.lock"));
+            if (lock == null) {
                 throw new SettingsException("the spill directory " + directory + " is used by another worker; give each"
                         + " its own directory");
             }
-            clean(directory);
-            return new SpillDirectory(directory, channel);
+            try {
+                clean(directory);
+            } catch (IOException e) {
+                lock.close();
+                throw e;
+            }
+            return new SpillDirectory(directory, lock);
         } catch (IOException e) {
             throw new SettingsException("the spill directory " + directory + " cannot be used: " + e
                     + "; give a directory that this process may create and write");
-        }
-    }
-
-    private static @Nullable FileLock lock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 
@@ -80,7 +71,7 @@ final class SpillDirectory implements AutoCloseable {
 
     @Override
     public void close() {
-        try (FileChannel channel = lockFile) {
+        try (lockFile) {
             clean(directory);
         } catch (IOException e) {
             log.debug("what could not be deleted in {} is deleted when a store next opens it", directory, e);

@@ -99,4 +99,12 @@ class ExecutingFileTest {
         assertThat(new ExecutingFiles(left).all()).isEmpty();
         assertThat(new ExecutingFiles(left.resolve("none")).all()).isEqualTo(List.of());
     }
+
+    @Test
+    void aWorkerOfThisProcessIsAliveAlsoBehindASymbolicLink(@TempDir Path root) throws Exception {
+        try (ExecutingFile file = ExecutingFile.open(root.resolve("real"), "living", 1)) {
+            Path link = Files.createSymbolicLink(root.resolve("link"), root.resolve("real"));
+            assertThat(new ExecutingFiles(link).all()).isEmpty();
+        }
+    }
 }

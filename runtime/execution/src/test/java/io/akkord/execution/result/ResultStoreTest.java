@@ -90,7 +90,9 @@ class ResultStoreTest {
 
     private List<Path> files() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
-            return all.filter(file -> !file.endsWith("spill.lock")).sorted().toList();
+            return all.filter(file -> !file.toString().endsWith(".lock"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Parts;
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedParts;
@@ -93,7 +94,7 @@ class StoredPartsTest {
                 assertThat(store.parts().get("g", 0, part, false)).contains(new Stored(LARGE + part));
                 store.parts().release("g", 0, part);
             }
-            assertThat(directory.toFile().list()).containsExactly("spill.lock");
+            assertThat(directory.toFile().list()).containsOnly("spill.lock", FileClaim.FILE);
         }
     }
 

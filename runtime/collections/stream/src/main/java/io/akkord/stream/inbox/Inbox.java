@@ -1,24 +1,21 @@
 package io.akkord.stream.inbox;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.formats.json.JsonText;
 import io.akkord.stream.value.StreamException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +36,6 @@ public final class Inbox implements Closeable {
     static final String LOCK = "inbox.lock";
 
     private static final long SEGMENT_BYTES = 64 << 20;
-
-    /** Closing a second channel to the lock would free it. */
-    private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
     private final Duration keep;
@@ -96,13 +90,12 @@ public final class Inbox implements Closeable {
     }
 
     private boolean lock() throws IOException {
-        if (!OPEN.add(folder)) {
+        FileClaim lock = FileClaim.tryLock(folder.resolve(LOCK));
+        if (lock == null) {
             return false;
         }
-        parts.push(() -> OPEN.remove(folder));
-        FileChannel lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         parts.push(lock);
-        return lock.tryLock() != null;
+        return true;
     }
 
     /** No channel, which an interrupt of any sender would close for all. */
