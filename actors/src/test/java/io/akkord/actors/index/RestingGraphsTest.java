@@ -17,6 +17,7 @@ import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
+import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.Statistics;
@@ -126,6 +127,25 @@ class RestingGraphsTest {
                     .satisfies(graph -> assertThat(graph.status().recorded()).isOne());
             node.session().admin().prune(ID, true);
             assertThat(search(node.session())).isEmpty();
+        }
+    }
+
+    @Test
+    void aSearchFailsRatherThanLeavingOutTheGraphsOfASilentCatalogue() {
+        try (IndexedNode node = new IndexedNode(TestSettings.in(directory).get())) {
+            TestProbe<CatalogueCommand> catalogue = TestProbe.create(node.system());
+            catalogue.stop();
+            TestProbe.create(node.system()).expectTerminated(catalogue.ref(), PATIENCE);
+            GraphDirectory graphs = new GraphDirectory(
+                    node.system(),
+                    new GraphDirectory.Node(catalogue.ref(), (graph, command) -> {}, graph -> Optional.empty()));
+
+            assertThat(Patience.failure(graphs.search(new AdminCommand.SearchGraphs(
+                            GraphQuery.of(GraphQuery.Scope.ALL),
+                            "",
+                            10,
+                            node.system().ignoreRef()))))
+                    .hasStackTraceContaining("TimeoutException");
         }
     }
 

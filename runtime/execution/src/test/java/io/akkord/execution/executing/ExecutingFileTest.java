@@ -2,6 +2,7 @@ package io.akkord.execution.executing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.scratch.FileClaim;
 import io.akkord.core.liveness.WorkerDeath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class ExecutingFileTest {
         assertThat(new ExecutingFiles(live).deathOf(WORKER)).isEmpty();
         assertThat(new ExecutingFiles(live).all()).isEmpty();
         file.close();
-        assertThat(live).isEmptyDirectory();
+        assertThat(live.toFile().list()).containsExactly(FileClaim.FILE);
     }
 
     @Test
