@@ -25,7 +25,7 @@ class MutantsTest {
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
             new Kill("trusted-lease", 8380, Invariant.IMPURE_IS_ONCE),
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
-            new Kill("old-epoch-at-worker", 41, Invariant.GRAPH_ENDS),
+            new Kill("old-epoch-at-worker", 352, Invariant.GRAPH_ENDS),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
             new Kill("unwritten-death", 9, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("silent-parting", 273, Invariant.GRAPH_ENDS),

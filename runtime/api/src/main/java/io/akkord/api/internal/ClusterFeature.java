@@ -40,6 +40,7 @@ public enum ClusterFeature {
     ATTRIBUTES(4, "attributes of submissions and statuses"),
     CHECKED_BAG_INPUTS(4, "checking the input of a bag that overwrites it"),
     EXPLICIT_OPTIONS(4, "options that are set to a default of release 0.2"),
+    STORE_WAITS(4, "declaring a stored result lost"),
     ;
 
     private final int version;
