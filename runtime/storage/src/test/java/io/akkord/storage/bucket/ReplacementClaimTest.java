@@ -45,6 +45,15 @@ class ReplacementClaimTest {
         assertTheOnlyFileHolds(1);
     }
 
+    @Test
+    void s3ChecksTheVersionItselfAndNeedsNoClaim() throws IOException {
+        assertThat(store.replace(seen, new byte[] {1})).isTrue();
+        assertThat(store.replace(seen, new byte[] {2})).isFalse();
+        assertThat(server.requests()).isNotEmpty().allMatch(request -> request.key()
+                .equals("out/_SUCCESS"));
+        assertTheOnlyFileHolds(1);
+    }
+
     private void assertTheOnlyFileHolds(int content) throws IOException {
         assertThat(store.children(file.parent())).hasSize(1);
         assertThat(store.open(store.file(file).orElseThrow(), 0, 1).read()).isEqualTo(content);
