@@ -3,6 +3,9 @@ package io.akkord.versions;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.Akkord;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.Attributes;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
@@ -10,8 +13,10 @@ import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.core.graph.ClusterVersion;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Acts as the node or the client of whichever build has loaded it. Only types of the JDK cross from one build to another. */
 public final class Release {
@@ -51,7 +56,22 @@ public final class Release {
     /** Returns the version whose variant a name was first submitted with. */
     public static int named(String address) {
         try (Session session = Akkord.connect(address)) {
-            return session.compute("named", variants(0));
+            // The encoding of a status depends on the version too.
+            GraphStatus argument = new GraphStatus(
+                    GraphId.of("g"),
+                    GraphStatus.State.RUNNING,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    1,
+                    0,
+                    Optional.empty(),
+                    Attributes.NONE.with(GraphStatus.PAUSED_SINCE, Instant.EPOCH));
+            return session.compute(
+                    "named", Task.combine(Integer::sum, variants(0), Task.call(GraphStatus::tasks, argument)));
         }
     }
 

@@ -218,19 +218,19 @@ final class GatewayClient implements AutoCloseable {
 
     /** As {@link #ask}, for answers that come when something has happened: waits for ever, asking again now and then. */
     CompletionStage<ClientReply> await(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
-        return start(toGateway(
-                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS));
+        return toGateway(
+                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS);
     }
 
     /** As {@link #await}, but fails if nothing has happened after one long try. */
     CompletionStage<ClientReply> awaitOnce(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
-        return start(toGateway(
-                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ONCE));
+        return toGateway(
+                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ONCE);
     }
 
     CompletionStage<ClientReply> askGateway(
             Function<ActorRef<ClientReply>, GatewayCommand> question, Duration tryTime) {
-        return start(toGateway(question, tryTime, Persistence.WITHIN_PATIENCE));
+        return toGateway(question, tryTime, Persistence.WITHIN_PATIENCE);
     }
 
     /** Repeats a question that does not go through a gateway, while it fails with a {@link TimeoutException}. */
@@ -238,13 +238,15 @@ final class GatewayClient implements AutoCloseable {
         return start(new Question<T>((present, way) -> question.get(), Persistence.WITHIN_PATIENCE));
     }
 
-    private Question<ClientReply> toGateway(
+    private CompletionStage<ClientReply> toGateway(
             Function<ActorRef<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
-        return new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence);
+        CommitBarrier.await();
+        return start(
+                new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence));
     }
 
     private <T> CompletionStage<T> start(Question<T> question) {
-        CommitBarrier.await();
+
         pending.add(question);
         CompletionStage<T> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
         if (ended == null) {

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** A session through the gateways of a cluster; the same from inside and from outside. */
@@ -72,7 +73,9 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     private final TransferClient transfer;
     private final ValueCodec codec;
 
-    private volatile Supplier<ValueEncoder> encoders;
+    /** Gives an encoder for a graph of at most the given version. */
+    private volatile IntFunction<ValueEncoder> encoders;
+
     private final GraphStarter graphs;
     private final GraphRequests requests;
     private final BooleanSupplier isInTask;
@@ -91,10 +94,14 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
         this.transfer = transfer;
         this.codec = codec;
-        this.encoders = this::encoder;
+        this.encoders = atMost -> encoder(ProgramCode.NONE, atMost);
         Submitter submitter = new Submitter(gateway);
         this.graphs = new GraphStarter(
-                gateway, codec, () -> encoders.get(), new ResultFetcher(gateway, transfer, codec), submitter);
+                gateway,
+                codec,
+                atMost -> encoders.apply(atMost),
+                new ResultFetcher(gateway, transfer, codec),
+                submitter);
         this.requests = new GraphRequests(this, gateway, submitter);
         this.isInTask = isInTask;
     }
@@ -137,7 +144,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
             ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
-            session.encoders = () -> session.encoder(owned);
+            session.encoders = atMost -> session.encoder(owned, atMost);
         }
         return session;
     }
@@ -146,7 +153,8 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     public Session forTask(ValueCodec codec, ProgramCode program) {
         GatewaySession session =
                 new GatewaySession(new Clients(patient, patient, coordinating), transfer, codec, () -> false);
-        session.encoders = () -> new OperationEncoder(codec, program, patient.version());
+        session.encoders = atMost -> new OperationEncoder(
+                atMost < codec.graphVersion() ? codec.forCluster(atMost) : codec, program, patient.version());
         return session;
     }
 
@@ -158,7 +166,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         ProgramCode program = graphs.programOf(graph.value());
         GatewaySession view =
                 new GatewaySession(new Clients(gateway, patient, coordinating), transfer, codec, isInTask);
-        view.encoders = () -> encoder(program);
+        view.encoders = atMost -> encoder(program, atMost);
         return view;
     }
 
@@ -169,12 +177,12 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     }
 
     private OperationEncoder encoder() {
-        return encoder(ProgramCode.NONE);
+        return encoder(ProgramCode.NONE, ClusterVersion.NEWEST);
     }
 
     /** An encoder of the formats that the cluster allows now. */
-    private OperationEncoder encoder(ProgramCode program) {
-        int known = Results.await(gateway.version().current());
+    private OperationEncoder encoder(ProgramCode program, int atMost) {
+        int known = Math.min(atMost, Results.await(gateway.version().current()));
         return new OperationEncoder(codec.forCluster(known), program.reading(known), gateway.version());
     }
 
@@ -249,7 +257,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     @Override
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        return requests.schedule(name, times, ScheduleState.compile(run, encoders.get()));
+        return requests.schedule(name, times, ScheduleState.compile(run, encoders.apply(ClusterVersion.NEWEST)));
     }
 
     @Override
@@ -314,7 +322,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         CodeSender sender = new CodeSender(gateway);
         List<Class<?>> callers = ProgramOrigin.callers(caller);
         Provenance provenance = provenance(caller);
-        encoders = () -> new SendingEncoder(encoder(), sender, callers, provenance);
+        encoders = atMost -> new SendingEncoder(encoder(ProgramCode.NONE, atMost), sender, callers, provenance);
     }
 
     private Provenance provenance(Class<?> caller) {

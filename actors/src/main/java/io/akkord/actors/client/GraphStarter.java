@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
 /** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
 final class GraphStarter {
@@ -51,7 +50,7 @@ final class GraphStarter {
 
     private final GatewayClient gateway;
     private final ValueCodec codec;
-    private final Supplier<ValueEncoder> encoders;
+    private final IntFunction<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
     private final GraphNames names = new GraphNames();
@@ -60,7 +59,7 @@ final class GraphStarter {
     GraphStarter(
             GatewayClient gateway,
             ValueCodec codec,
-            Supplier<ValueEncoder> encoders,
+            IntFunction<ValueEncoder> encoders,
             ResultFetcher fetcher,
             Submitter submitter) {
         this.gateway = gateway;
@@ -76,10 +75,12 @@ final class GraphStarter {
 
     /** @param began when the limit began, by {@link System#nanoTime} */
     <T> T compute(Task<T> task, Duration limit, long began) {
-        if (!Results.awaitAny(List.of(gateway.version().current()), limit.minusNanos(System.nanoTime() - began))) {
+        CompletionStage<Integer> version = gateway.version().current();
+        if (!Results.awaitAny(List.of(version), limit.minusNanos(System.nanoTime() - began))) {
             throw new WaitTimeoutException("no coordinator answered within " + DurationText.of(limit)
                     + ", so the tasks were not submitted; increase the timeout, or check that the cluster is up");
         }
+        Results.await(version);
         return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
     }
 
@@ -113,31 +114,49 @@ final class GraphStarter {
     }
 
     /** A graph that is on its way. */
-    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, OptionalInt formerVersion) {}
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, int version) {}
 
     private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
         IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
-        return acceptedInAnyVersion(submission.apply(ClusterVersion.NEWEST), submission);
+        Submitted<T> submitted = submission.apply(ClusterVersion.NEWEST);
+        return options.id().isPresent() ? acceptedInAnyVersion(submitted, submission) : accepted(submitted);
     }
 
     /** A name may belong to the graph that an older version built for the same program, which then continues. */
-    private static <T> GraphHandle<T> acceptedInAnyVersion(
-            Submitted<T> submitted, IntFunction<Submitted<T>> submission) {
+    private <T> GraphHandle<T> acceptedInAnyVersion(Submitted<T> submitted, IntFunction<Submitted<T>> submission) {
         try {
             return accepted(submitted);
         } catch (GraphRejectedException refused) {
-            int former = submitted.formerVersion().orElseThrow(() -> refused);
             try {
-                // This fails for a free name, under which the former tasks must not start.
-                Results.await(submitted.graph().status());
-                return acceptedInAnyVersion(submission.apply(former), submission);
+                OptionalInt former = formerVersionOf(submitted);
+                if (former.isPresent()) {
+                    return acceptedInAnyVersion(submission.apply(former.getAsInt()), submission);
+                }
             } catch (ClusterUnavailableException unknown) {
                 throw unknown;
             } catch (AkkordException otherWork) {
                 refused.addSuppressed(otherWork);
-                throw refused;
             }
+            throw refused;
         }
+    }
+
+    /** Returns the older version in which a refused graph may have been stored. A pruned name has none, so all are tried. */
+    private OptionalInt formerVersionOf(Submitted<?> refused) {
+        if (!ClusterFeature.CODE_DOWNLOAD.isIn(refused.version())) {
+            return OptionalInt.empty();
+        }
+        ClientReply reply = askProgram(refused.graph().id().value());
+        if (reply instanceof ClientReply.Program stored) {
+            return stored.code().stream()
+                    .mapToInt(ProgramCode::readableVersion)
+                    .filter(version -> version < refused.version())
+                    .findFirst();
+        }
+
+        // This fails for a free name, under which the former tasks must not start.
+        Results.await(refused.graph().status());
+        return OptionalInt.of(refused.version() - 1);
     }
 
     private static <T> GraphHandle<T> accepted(Submitted<T> submitted) {
@@ -166,10 +185,8 @@ final class GraphStarter {
         } else if (Addresses.isAlone(gateway.system())) {
             gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
         }
-        ValueEncoder encoder = encoderOf(id);
-        GraphCompiler compiler =
-                new GraphCompiler(encoder, options, () -> Math.min(highestVersion, encoder.graphVersion()));
-        GraphSegment segment = compiler.extend(graph.outputs());
+        ValueEncoder encoder = encoderOf(id, highestVersion);
+        GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
@@ -192,7 +209,7 @@ final class GraphStarter {
                 Optional.of(List.copyOf(graph.outputs().keySet())),
                 early,
                 this::program);
-        return new Submitted<>(handle, accepted, compiler.formerVersion());
+        return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()));
     }
 
     private static GraphSegment labelled(GraphSegment segment) {
@@ -213,23 +230,26 @@ final class GraphStarter {
                 .orElse("g-");
     }
 
-    private ValueEncoder encoderOf(GraphId id) {
+    private ValueEncoder encoderOf(GraphId id, int highestVersion) {
         return StreamOwnership.roundOfRequest(id.value())
-                .<ValueEncoder>map(round -> new OperationEncoder(codec, programOf(round), gateway.version()))
-                .orElseGet(encoders);
+                .map(this::programOf)
+                .<ValueEncoder>map(program ->
+                        new OperationEncoder(codec.forCluster(program.readableVersion()), program, gateway.version()))
+                .orElseGet(() -> encoders.apply(highestVersion));
     }
 
     ProgramCode programOf(String graph) {
-        return storedProgram(graph).orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
+        ClientReply reply = askProgram(graph);
+        if (!(reply instanceof ClientReply.Program program)) {
+            throw ResultFetcher.exception(reply);
+        }
+        ProgramCode code = program.code().orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
+        // A newer client may have submitted it, and this one must be able to read the results of its own graphs.
+        return code.reading(Math.min(code.readableVersion(), ClusterVersion.NEWEST));
     }
 
-    private Optional<ProgramCode> storedProgram(String graph) {
-        ClientReply reply = Results.await(gateway.ask(graph, GraphCommand.GetProgram::new));
-        if (reply instanceof ClientReply.Program program) {
-            // A newer client may have submitted it, and this one must be able to read the results of its own graphs.
-            return program.code().map(code -> code.reading(Math.min(code.readableVersion(), ClusterVersion.NEWEST)));
-        }
-        throw ResultFetcher.exception(reply);
+    private ClientReply askProgram(String graph) {
+        return Results.await(gateway.ask(graph, GraphCommand.GetProgram::new));
     }
 
     /** The graph runs also while the application starts or stops, as the caller may wait for it. */
@@ -260,12 +280,8 @@ final class GraphStarter {
 
     OpenGraph open(GraphOptions options) {
         GraphId id = asked(names.of(options, "open-"));
-        ValueEncoder encoder = encoders.get();
         GraphCompiler compiler = new GraphCompiler(
-                encoder,
-                options,
-                () -> Math.min(
-                        encoder.graphVersion(), options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST));
+                encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
         return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, names.life(id), options);
     }
 
@@ -274,11 +290,14 @@ final class GraphStarter {
         if (!Results.await(gateway.version().supports(ClusterFeature.CODE_DOWNLOAD))) {
             return ClusterVersion.OLDEST;
         }
-        return storedProgram(id.value()).map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST);
+        // If the question is refused, so is the submission, with a better reason.
+        return askProgram(id.value()) instanceof ClientReply.Program stored
+                ? stored.code().map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST)
+                : ClusterVersion.NEWEST;
     }
 
     private ProgramCode program() {
-        return encoders.get().program();
+        return encoders.apply(ClusterVersion.NEWEST).program();
     }
 
     /** See {@link ClusterSession#endCalls}. */

@@ -121,12 +121,14 @@ class PrunedNamesTest {
     }
 
     @Test
-    void aNameKeepsTheTaskThatALibraryHasSupersededSince() {
+    void aPrunedNameKeepsTheTaskThatALibraryHasSupersededSince() {
         Task<Long> former = Task.call(Ops::square, 2L);
         Task<Long> present = Task.call(Ops::square, 3L).before(ClusterFeature.REVISED_LEARNERS, () -> former);
         session().compute("begun-before", former.withKey("model"));
 
-        assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
+        assertThatThrownBy(() -> session().compute("begun-before", present.withKey("model")))
+                .as("the history shows that the graph is not of an older version")
+                .hasMessageContaining("already used");
         prune("begun-before");
         assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
         assertThat(session().compute("begun-now", present)).isEqualTo(9);

@@ -1014,7 +1014,6 @@ public final class Task<T> {
      * @deprecated Only Akkord's own libraries have former tasks, and they name the feature that replaced each one.
      */
     @Deprecated(since = "0.4")
-    @SuppressWarnings("InlineMeSuggester") // callers must not come to depend on an internal type
     public Task<T> superseding(Supplier<Task<T>> former) {
         return before(ClusterFeature.CHECKED_REPLAY, former);
     }

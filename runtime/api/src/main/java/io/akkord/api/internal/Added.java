@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a component that a library's record has gained since a release. It must be an {@link java.util.Optional} and follow all
  * released components. Trailing ones that are empty are not encoded, so such a value keeps the bytes that the release gave it.
- * The attributes of a status bear it too, and are left out for readers without {@link ClusterFeature#ATTRIBUTES}.
+ * The only other type that may bear it is {@code Attributes}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 public record FormerTask(
         ClusterFeature before, Supplier<? extends Task<?>> builder, TaskOptions options, Optional<FormerTask> next) {
 
-    /** Returns all variants of the task. */
-    public Stream<FormerTask> variants() {
+    private Stream<FormerTask> variants() {
         return Stream.concat(Stream.of(this), next.stream().flatMap(FormerTask::variants));
     }
 

@@ -7,7 +7,7 @@ import io.akkord.api.GraphRejectedException;
 public final class RefusalException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final Attributes attributes;
+    private final transient Attributes attributes;
 
     private RefusalException(String message, Attributes attributes) {
         super(message, null, false, false);

@@ -111,9 +111,7 @@ final class RecordForm {
             described[added] = TypeNames.describe(type, form.shapes[added]);
         }
         return (out, value) -> {
-            int added = type == GraphStatus.class && !out.writesAttributes()
-                    ? 0
-                    : form.addedIn(value, out.clusterVersion());
+            int added = form.addedIn(value, out.clusterVersion());
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
             out.type(type, added == 0 ? type : described[added], described[added]);
@@ -135,7 +133,7 @@ final class RecordForm {
         int added = shapes.length - 1;
         while (added > 0
                 && (clusterVersion < addedSince[added - 1]
-                        || Optional.empty().equals(get(getters[released() + added - 1], value)))) {
+                        || empty(released() + added - 1).equals(get(getters[released() + added - 1], value)))) {
             added--;
         }
         return added;

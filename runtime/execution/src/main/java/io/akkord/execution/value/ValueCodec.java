@@ -137,8 +137,7 @@ public final class ValueCodec {
 
     private ValueWriter withLayouts(ValueWriter out) {
         return out.forCluster(graphVersion())
-                .with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE)
-                .withAttributes(ClusterFeature.ATTRIBUTES.isIn(version));
+                .with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
     }
 
     /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */
@@ -172,7 +171,12 @@ public final class ValueCodec {
 
     /** Writes the layouts of all classes, even inside a library's objects, and adds these classes to the set. */
     public byte[] encodeState(@Nullable Object value, Set<Class<?>> classes) {
-        return encode(ValueWriter.keeping(Integer.MAX_VALUE).forState(classes), value, () -> rootOf(value));
+        return encode(
+                ValueWriter.keeping(Integer.MAX_VALUE)
+                        .forCluster(graphVersion())
+                        .forState(classes),
+                value,
+                () -> rootOf(value));
     }
 
     /** As {@link #decode(byte[])}, but classes may also have changed inside a library's objects. */

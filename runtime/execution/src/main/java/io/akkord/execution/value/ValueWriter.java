@@ -64,7 +64,7 @@ final class ValueWriter implements ByteSink {
     private int clusterVersion = ClusterVersion.NEWEST;
     private @Nullable List<Layout> described;
     private int libraryDepth;
-    private boolean writesAttributes;
+
     private @Nullable Set<Class<?>> stateClasses;
     private @Nullable List<Object> types;
     private @Nullable List<Outline.Gap> gaps;
@@ -99,16 +99,6 @@ final class ValueWriter implements ByteSink {
     ValueWriter with(Layouts place) {
         layouts = place;
         return this;
-    }
-
-    ValueWriter withAttributes(boolean allowed) {
-        writesAttributes = allowed;
-        return this;
-    }
-
-    /** Whether every reader knows the attributes of a status. */
-    boolean writesAttributes() {
-        return writesAttributes;
     }
 
     /** See {@link ValueCodec#encodeState}. */

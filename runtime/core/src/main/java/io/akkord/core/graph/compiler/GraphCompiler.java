@@ -10,8 +10,6 @@ import io.akkord.core.graph.SegmentCodec;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,12 +38,7 @@ public final class GraphCompiler {
     private int firstOptions;
 
     public GraphCompiler(ValueEncoder encoder, GraphOptions options) {
-        this(encoder, options, encoder::graphVersion);
-    }
-
-    /** @param graphVersion is asked once, at the first task that has {@linkplain Task#former() former variants} */
-    public GraphCompiler(ValueEncoder encoder, GraphOptions options, IntSupplier graphVersion) {
-        this.supersessions = new Supersessions(graphVersion, encoder);
+        this.supersessions = new Supersessions(encoder);
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
@@ -111,11 +104,6 @@ public final class GraphCompiler {
     /** The task's number; -1 if it never was compiled, or was absorbed by a task that uses it. */
     public int numberOf(Task<?> task) {
         return registry.numberOf(task);
-    }
-
-    /** Returns the highest older version in which the same program has other tasks, if there is one. */
-    public OptionalInt formerVersion() {
-        return supersessions.formerVersion();
     }
 
     private Drafts draft(Map<String, Task<?>> outputs) {

@@ -3,38 +3,21 @@ package io.akkord.core.graph.compiler;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.ExchangeInputs;
-import io.akkord.api.internal.FormerTask;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses among the {@linkplain Task#former() variants} of a task, and between an exchange and its edges, by the graph's version. */
 final class Supersessions {
-    private final IntSupplier graphVersion;
+
     private final ValueEncoder encoder;
-    private int version;
-    private int newestChoice;
+
     private @Nullable Boolean keepsExchanges;
     private @Nullable IdentityHashMap<Task<?>, Task<?>> chosen;
 
-    Supersessions(IntSupplier graphVersion, ValueEncoder encoder) {
-        this.graphVersion = graphVersion;
+    Supersessions(ValueEncoder encoder) {
+
         this.encoder = encoder;
-    }
-
-    private int version() {
-        if (version == 0) {
-            version = graphVersion.getAsInt();
-        }
-        return version;
-    }
-
-    private void dependsOn(ClusterFeature feature) {
-        if (feature.isIn(version())) {
-            newestChoice = Math.max(newestChoice, feature.version());
-        }
     }
 
     /** Returns the inputs to compile. Without {@link ClusterFeature#EXCHANGES}, an exchange has an edge for each pair. */
@@ -48,8 +31,8 @@ final class Supersessions {
             return false;
         }
         if (keepsExchanges == null) {
-            dependsOn(ClusterFeature.EXCHANGES);
-            keepsExchanges = ClusterFeature.EXCHANGES.isIn(Math.min(version(), encoder.clusterVersion()));
+
+            keepsExchanges = ClusterFeature.EXCHANGES.isIn(Math.min(encoder.graphVersion(), encoder.clusterVersion()));
         }
         return keepsExchanges;
     }
@@ -65,14 +48,9 @@ final class Supersessions {
     }
 
     private Task<?> variantOf(Task<?> task) {
-        FormerTask former = task.former().orElseThrow();
-        former.variants().forEach(variant -> dependsOn(variant.before()));
-        return former.in(version())
+        return task.former()
+                .flatMap(former -> former.in(encoder.graphVersion()))
                 .<Task<?>>map(variant -> variant.inPlaceOf(task))
                 .orElse(task);
-    }
-
-    OptionalInt formerVersion() {
-        return newestChoice == 0 ? OptionalInt.empty() : OptionalInt.of(newestChoice - 1);
     }
 }
