@@ -78,6 +78,7 @@ public final class Exhaustive {
                 new Exhaustive("leaving", scenario(5, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("leaving-again", scenario(11, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("parting", scenario(6, FaultRates.NONE.with(FaultKind.PARTING, often), 8)),
+                new Exhaustive("store-outage", scenario(2, FaultRates.NONE.with(FaultKind.STORE_OUTAGE, often / 8), 8)),
                 new Exhaustive("upgrade", scenario(5, upgrade, 8)),
                 new Exhaustive("workflow", growing(scenario(403, upgrade, 8), Scenario.WORKFLOW)));
     }

@@ -11,6 +11,15 @@ final class SimCheckpoints {
 
     private final TreeMap<Integer, Value> files = new TreeMap<>();
     private int failingReads;
+    private long writableFrom;
+
+    void refuseWritesUntil(long nanos) {
+        writableFrom = nanos;
+    }
+
+    boolean refusesWritesAt(long nanos) {
+        return nanos < writableFrom;
+    }
 
     void write(int task, Value value) {
         files.put(task, value);

@@ -30,6 +30,8 @@ public final class SimFaults {
         again(FaultKind.LEAVE, this::leave);
         again(FaultKind.RESULT_LOSS, () -> anyWorker(this::loseResult));
         again(FaultKind.CHECKPOINT_DAMAGE, () -> world.checkpoints().damageOne(dice));
+        again(FaultKind.STORE_OUTAGE, () -> world.checkpoints()
+                .refuseWritesUntil(world.time().now() + 2 * SimRandom.SECOND));
         again(FaultKind.STANDSTILL, this::freezeCoordinator);
         again(FaultKind.PARTING, this::part);
         world.code().start(this::restartSome);

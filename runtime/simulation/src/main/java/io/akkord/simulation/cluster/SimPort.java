@@ -20,6 +20,7 @@ import io.akkord.simulation.engine.SimRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,11 @@ public final class SimPort implements WorkerPort {
     @Override
     public boolean isPaused() {
         return results.isFull();
+    }
+
+    @Override
+    public Map<String, String> storeWaits() {
+        return slots.storeWaits();
     }
 
     @Override

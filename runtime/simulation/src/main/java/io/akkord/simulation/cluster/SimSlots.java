@@ -19,6 +19,7 @@ import io.akkord.simulation.workflow.Ending;
 import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class SimSlots {
         final long since = world.time().now();
         final Bundle.@Nullable Share share;
         boolean stopped;
+        boolean awaitsStore;
 
         Body(TaskRow row, Bundle.@Nullable Share share, long number, long nanos) {
             this.row = row;
@@ -120,6 +122,14 @@ final class SimSlots {
             }
         }
         return running;
+    }
+
+    Map<String, String> storeWaits() {
+        return bodies.stream()
+                .filter(body -> body.awaitsStore)
+                .findFirst()
+                .map(body -> Map.of(body.row.graphId(), "it refuses writes"))
+                .orElse(Map.of());
     }
 
     private List<TaskRow> running() {
@@ -226,6 +236,13 @@ final class SimSlots {
     private void end(Body body) {
         if (world.tasks().kind(body.row.task()) == Kind.DEADLY) {
             kill();
+            return;
+        }
+        body.awaitsStore = !body.stopped
+                && body.row.mustBeDurable()
+                && world.checkpoints().refusesWritesAt(world.time().now());
+        if (body.awaitsStore) {
+            worker.after(100 * SimRandom.MILLI, body);
             return;
         }
         bodies.remove(body);

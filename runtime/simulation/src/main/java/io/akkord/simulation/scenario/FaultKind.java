@@ -15,6 +15,8 @@ public enum FaultKind {
     /** A worker loses a result. */
     RESULT_LOSS,
     CHECKPOINT_DAMAGE,
+    /** The checkpoint store refuses writes for two seconds. */
+    STORE_OUTAGE,
     /** A worker is told to leave. */
     LEAVE,
     /** The coordinator stands still. */
