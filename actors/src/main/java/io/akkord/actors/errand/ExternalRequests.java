@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
@@ -26,6 +27,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Carries out the requests that one supervisor makes outside of its graph, and passes the replies to its core. */
 public final class ExternalRequests {
@@ -134,8 +136,9 @@ public final class ExternalRequests {
     }
 
     private ActorRef<Object> begin(CrossGraphRequest errand, GraphId other) {
-        return context.spawnAnonymous(
+        return context.spawn(
                 errand.behavior(command -> supervisor.tell(other, command)),
+                Replies.READER + UUID.randomUUID(),
                 DispatcherSelector.fromConfig(chores.dispatcher()));
     }
 

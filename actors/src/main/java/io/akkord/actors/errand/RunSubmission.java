@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphOptions;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.decision.Instruction;
 import java.util.function.Consumer;
@@ -36,6 +37,9 @@ final class RunSubmission extends CrossGraphRequest {
     @Override
     boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask) {
         if (reply instanceof ClientReply.Refused refused) {
+            if (refused.attributes().get(AttributeKeys.TEMPORARY).orElse(false)) {
+                return false;
+            }
             done.accept(refused.message());
         } else {
             done.accept(reply instanceof ClientReply.Accepted ? "" : reply.toString());

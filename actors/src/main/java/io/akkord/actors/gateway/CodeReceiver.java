@@ -12,14 +12,19 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
+import io.akkord.persistence.checkpoint.StoreAwayException;
 import io.akkord.persistence.checkpoint.StoreMarker;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores the code that clients send. It waits for the disk or the bucket, so that the gateway does not. */
 public final class CodeReceiver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CodeReceiver.class);
 
     private final boolean allowed;
     private final SharedCode store;
@@ -69,6 +74,10 @@ public final class CodeReceiver {
                             : new ClientReply.Refused(
                                     "the coordinator does not accept sent code; set akkord.allow-code = on"
                                             + " for coordinators and workers"));
+        } catch (StoreAwayException away) {
+            // After a refusal the graph would be recorded without its code. Without an answer, the client repeats the
+            // upload.
+            LOG.warn("an upload of code waits: {}", away.getMessage());
         } catch (Exception e) {
             lines.send(client, new ClientReply.Refused("it cannot be stored in " + store + ": " + e));
         }

@@ -7,7 +7,9 @@ import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.SubmissionReply;
@@ -174,7 +176,10 @@ final class ClientRequests {
         if (!isOfSubmission(command) || scheduler.isSubmitted() || !space.isAtLeast(SpaceLevel.NO_ADMISSION)) {
             return false;
         }
-        RefusingReplies.answer(id.value(), command, new ClientReply.Refused(space.refusal()));
+        RefusingReplies.answer(
+                id.value(),
+                command,
+                new ClientReply.Refused(space.refusal(), Attributes.NONE.with(AttributeKeys.TEMPORARY, true)));
         return true;
     }
 

@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.Replies;
 import java.time.Duration;
 
 /** Answers every client command with the same reply. */
@@ -16,7 +17,7 @@ public final class RefusingReplies {
 
     public static void answer(String graph, GraphCommand command, ClientReply reply) {
         if (command instanceof GraphCommand.OfClient asked) {
-            asked.replyTo().tell(reply);
+            Replies.send(asked.replyTo(), reply);
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(graph));
         } else if (command instanceof GraphCommand.WakeGraph wake) {

@@ -16,6 +16,8 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.attribute.RefusalException;
 import io.akkord.core.space.SpaceLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +54,10 @@ class FullDiskTest {
                         .containsExactly("PAUSED");
                 assertThatThrownBy(() -> Patience.get(submit(node, "refused").status()))
                         .isInstanceOf(GraphRejectedException.class)
-                        .hasMessageContaining("new graphs are rejected");
+                        .hasMessageContaining("new graphs are rejected")
+                        .satisfies(refusal -> assertThat(
+                                        RefusalException.attributesOf(refusal).get(AttributeKeys.TEMPORARY))
+                                .contains(true));
 
                 Ops.gate("full disk").open();
                 Ops.gate("full disk too").open();

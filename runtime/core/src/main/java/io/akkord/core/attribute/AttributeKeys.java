@@ -24,6 +24,9 @@ public final class AttributeKeys {
     /** No changed code is known that could be accepted. Workers are asked then, so a later request may succeed. */
     public static final Key<Boolean> NOTHING_TO_ACCEPT = flag("nothing-to-accept");
 
+    /** A request was refused because of the surroundings, such as a full disk, so the same request may succeed later. */
+    public static final Key<Boolean> TEMPORARY = flag("temporary");
+
     private AttributeKeys() {}
 
     private static Key<String> text(String name) {
