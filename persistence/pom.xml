@@ -129,6 +129,7 @@
                 <exclude>io/akkord/persistence/audit/**</exclude>
                 <exclude>io/akkord/persistence/catalogue/**</exclude>
                 <exclude>%regex[io/akkord/persistence/checkpoint/(?!StoreMarker).*]</exclude>
+                <exclude>io/akkord/persistence/compat/**</exclude>
                 <exclude>io/akkord/persistence/ledger/**</exclude>
                 <exclude>io/akkord/persistence/leveldb/**</exclude>
                 <exclude>io/akkord/persistence/manage/**</exclude>

@@ -6,8 +6,8 @@ import io.akkord.core.supervisor.event.GraphEvent;
  * The journal of one graph: every {@link GraphEvent} under its own type name, and older versions of them.
  *
  * <p>A new fact is a record and its line in {@code addTo}, in one of the classes below. To change a fact: add a record of the
- * next version beside the old one, move {@code writes} there, leave {@code reads} to the old one, and add golden files. Golden
- * files of older versions are never touched.
+ * next version beside the old one, move {@code writes} there, move the old one with {@code reads} to the package
+ * {@code compat}, and add golden files. Golden files of older versions are never touched.
  */
 public final class GraphEventSchema {
 
@@ -18,8 +18,9 @@ public final class GraphEventSchema {
     private static EventSchema<GraphEvent> schema() {
         SchemaTable<GraphEvent> table = new SchemaTable<>();
         GraphFactsV1.addTo(table);
-        GraphFactsV2.addTo(table);
-        GraphFactsV3.addTo(table);
+        GraphSubmittedV1.addTo(table);
+        GraphSubmittedV2.addTo(table);
+        GraphSubmittedV3.addTo(table);
         GraphFactsV4.addTo(table);
         CodeFactsV1.addTo(table);
         CallFactsV1.addTo(table);

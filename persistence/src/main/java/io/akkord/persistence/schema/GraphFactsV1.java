@@ -16,7 +16,6 @@ final class GraphFactsV1 {
         all.writes(1, GraphEvent.GraphCancelled.class, GraphCancelled.class, GraphCancelled::of, GraphCancelled::event);
         all.writes(1, GraphEvent.GraphCompleted.class, GraphCompleted.class, GraphCompleted::of, GraphCompleted::event);
         all.writes(1, GraphEvent.GraphPruned.class, GraphPruned.class, GraphPruned::of, GraphPruned::event);
-        all.reads("GraphSubmitted", 1, GraphSubmitted.class, GraphSubmitted::event);
     }
 
     record EpochStarted(long epoch, String node, long wallMillis) {
@@ -36,19 +35,6 @@ final class GraphFactsV1 {
 
         GraphEvent.GraphPart event() {
             return new GraphEvent.GraphPart(sequence, index, bytes);
-        }
-    }
-
-    record Options(String sharding, String ordering, String durability, boolean failFast, boolean fuse, long seed) {
-        /** All graphs weighed the same. */
-        GraphFactsV2.Options next() {
-            return new GraphFactsV2.Options(sharding, ordering, durability, failFast, fuse, seed, 1);
-        }
-    }
-
-    record GraphSubmitted(int parts, long digest, Options options, boolean open, long wallMillis) {
-        GraphEvent.GraphSubmitted event() {
-            return new GraphFactsV2.GraphSubmitted(parts, digest, options.next(), open, wallMillis).event();
         }
     }
 

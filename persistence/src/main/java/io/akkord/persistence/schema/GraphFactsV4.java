@@ -1,7 +1,11 @@
 package io.akkord.persistence.schema;
 
+import io.akkord.api.Durability;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.Ordering;
+import io.akkord.api.ShardingStrategy;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.schema.GraphFactsV3.Options;
+import java.util.Optional;
 
 /** Version 4 of the facts about a graph as a whole: a graph differs from earlier ones of its name. Never change a field here. */
 final class GraphFactsV4 {
@@ -10,6 +14,42 @@ final class GraphFactsV4 {
 
     static void addTo(SchemaTable<GraphEvent> all) {
         all.writes(4, GraphEvent.GraphSubmitted.class, GraphSubmitted.class, GraphSubmitted::of, GraphSubmitted::event);
+    }
+
+    /** Version 3 stores the same options. */
+    record Options(
+            String sharding,
+            String ordering,
+            String durability,
+            boolean failFast,
+            boolean fuse,
+            long seed,
+            int weight,
+            double speculation) {
+        static Options of(GraphOptions o) {
+            return new Options(
+                    o.sharding().name(),
+                    o.ordering().name(),
+                    o.durability().name(),
+                    o.failFast(),
+                    o.fuse(),
+                    o.seed(),
+                    o.weight(),
+                    o.speculation());
+        }
+
+        GraphOptions options() {
+            return new GraphOptions(
+                    Optional.empty(),
+                    Columns.constant(ShardingStrategy.class, sharding),
+                    Columns.constant(Ordering.class, ordering),
+                    Columns.constant(Durability.class, durability),
+                    failFast,
+                    fuse,
+                    seed,
+                    weight,
+                    speculation);
+        }
     }
 
     record GraphSubmitted(int parts, long digest, Options options, boolean open, long wallMillis, long life) {
