@@ -1,6 +1,9 @@
 package io.akkord.persistence.schema;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.compat.GraphSubmittedV1;
+import io.akkord.persistence.compat.GraphSubmittedV2;
+import io.akkord.persistence.compat.GraphSubmittedV3;
 
 /**
  * The journal of one graph: every {@link GraphEvent} under its own type name, and older versions of them.

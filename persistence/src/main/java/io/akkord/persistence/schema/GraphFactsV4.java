@@ -8,7 +8,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 
 /** Version 4 of the facts about a graph as a whole: a graph differs from earlier ones of its name. Never change a field here. */
-final class GraphFactsV4 {
+public final class GraphFactsV4 {
 
     private GraphFactsV4() {}
 
@@ -17,7 +17,7 @@ final class GraphFactsV4 {
     }
 
     /** Version 3 stores the same options. */
-    record Options(
+    public record Options(
             String sharding,
             String ordering,
             String durability,
@@ -38,7 +38,7 @@ final class GraphFactsV4 {
                     o.speculation());
         }
 
-        GraphOptions options() {
+        public GraphOptions options() {
             return new GraphOptions(
                     Optional.empty(),
                     Columns.constant(ShardingStrategy.class, sharding),

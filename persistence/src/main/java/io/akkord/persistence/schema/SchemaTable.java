@@ -12,7 +12,7 @@ import java.util.function.Function;
  * A schema as a table: which record holds which event in which version. Writers are found by the event's class, readers
  * by type and version.
  */
-final class SchemaTable<E> implements EventSchema<E> {
+public final class SchemaTable<E> implements EventSchema<E> {
 
     private record Writer<E>(String type, int version, Function<E, Object> toRecord) {}
 
@@ -30,7 +30,7 @@ final class SchemaTable<E> implements EventSchema<E> {
     }
 
     /** A version of a type that is only read, because older journals hold it. */
-    <V extends Record> void reads(String type, int version, Class<V> record, Function<V, ? extends E> from) {
+    public <V extends Record> void reads(String type, int version, Class<V> record, Function<V, ? extends E> from) {
         readers.computeIfAbsent(type, name -> new TreeMap<>())
                 .put(version, new Reader<>(record, stored -> from.apply(record.cast(stored))));
     }

@@ -1,13 +1,14 @@
-package io.akkord.persistence.schema;
+package io.akkord.persistence.compat;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.schema.SchemaTable;
 
 /** Reads version 1 of the event {@code GraphSubmitted}. Never change a field here. */
-final class GraphSubmittedV1 {
+public final class GraphSubmittedV1 {
 
     private GraphSubmittedV1() {}
 
-    static void addTo(SchemaTable<GraphEvent> all) {
+    public static void addTo(SchemaTable<GraphEvent> all) {
         all.reads("GraphSubmitted", 1, GraphSubmitted.class, GraphSubmitted::event);
     }
 

@@ -1,14 +1,15 @@
-package io.akkord.persistence.schema;
+package io.akkord.persistence.compat;
 
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.schema.GraphFactsV4.Options;
+import io.akkord.persistence.schema.SchemaTable;
 
 /** Reads version 3 of the event {@code GraphSubmitted}, which added speculation. Never change a field here. */
-final class GraphSubmittedV3 {
+public final class GraphSubmittedV3 {
 
     private GraphSubmittedV3() {}
 
-    static void addTo(SchemaTable<GraphEvent> all) {
+    public static void addTo(SchemaTable<GraphEvent> all) {
         all.reads("GraphSubmitted", 3, GraphSubmitted.class, GraphSubmitted::event);
     }
 

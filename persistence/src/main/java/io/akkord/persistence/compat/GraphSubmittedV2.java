@@ -1,13 +1,15 @@
-package io.akkord.persistence.schema;
+package io.akkord.persistence.compat;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.schema.GraphFactsV4;
+import io.akkord.persistence.schema.SchemaTable;
 
 /** Reads version 2 of the event {@code GraphSubmitted}, which added the weight. Never change a field here. */
-final class GraphSubmittedV2 {
+public final class GraphSubmittedV2 {
 
     private GraphSubmittedV2() {}
 
-    static void addTo(SchemaTable<GraphEvent> all) {
+    public static void addTo(SchemaTable<GraphEvent> all) {
         all.reads("GraphSubmitted", 2, GraphSubmitted.class, GraphSubmitted::event);
     }
 
