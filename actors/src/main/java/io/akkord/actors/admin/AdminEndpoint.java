@@ -19,6 +19,7 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
+import io.akkord.api.AkkordException;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.checkpoint.CodeFiles;
@@ -90,10 +91,15 @@ public final class AdminEndpoint {
         } else {
             CompletableFuture.completedStage(command)
                     .thenCompose(this::answer)
-                    .exceptionally(error ->
-                            new AdminReply.Failed(Results.causeOf(error).toString()))
+                    .exceptionally(error -> failed(Results.causeOf(error)))
                     .thenAccept(reply -> Replies.send(command.replyTo(), reply));
         }
+    }
+
+    /** The message of a plain {@link AkkordException} is complete, whereas other exceptions need their class name. */
+    private static AdminReply failed(Throwable cause) {
+        return new AdminReply.Failed(
+                cause.getClass() == AkkordException.class ? String.valueOf(cause.getMessage()) : cause.toString());
     }
 
     private CompletionStage<AdminReply> answer(AdminCommand command) {

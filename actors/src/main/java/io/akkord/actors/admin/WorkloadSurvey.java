@@ -69,7 +69,7 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
 
     private static Workload silent(Member member, @Nullable AdminReply reply) {
         if (member.hasRole(NodeSettings.COORDINATOR) && reply instanceof AdminReply.Failed failed) {
-            throw new AkkordException(failed.message().replace(AkkordException.class.getName() + ": ", ""));
+            throw new AkkordException(failed.message());
         }
         if (member.hasRole(NodeSettings.COORDINATOR)) {
             throw new AkkordException("the coordinator at " + Addresses.of(member.address())
