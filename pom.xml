@@ -1004,6 +1004,7 @@
                 <exclude>io/akkord/learn/data/PackedSegments.java</exclude>
                 <exclude>io/akkord/learn/data/Partition.java</exclude>
                 <exclude>io/akkord/learn/data/Ranks.java</exclude>
+                <exclude>io/akkord/learn/data/RowRefusals.java</exclude>
                 <exclude>io/akkord/learn/data/Segment.java</exclude>
                 <exclude>io/akkord/learn/data/Shuffle.java</exclude>
                 <exclude>io/akkord/learn/data/SparseRowsBuilder.java</exclude>

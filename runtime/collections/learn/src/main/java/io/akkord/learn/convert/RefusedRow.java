@@ -2,6 +2,7 @@ package io.akkord.learn.convert;
 
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.ModelFunction;
@@ -16,14 +17,13 @@ public final class RefusedRow {
     static final int SHOWN_COLUMNS = 6;
 
     private static final int SHOWN_CHARACTERS = 40;
-    private static final String UNNAMED = " in a row";
 
     private RefusedRow() {}
 
     /** Returns the first row that is refused in this way, if the refusal is about one row. */
     public static OptionalInt find(LearnException refusal, ModelFunction function, Rows rows) {
         String message = String.valueOf(refusal.getMessage());
-        if (!message.contains(UNNAMED)) {
+        if (!RowRefusals.isAboutOneRow(refusal)) {
             return OptionalInt.empty();
         }
         int from = 0;

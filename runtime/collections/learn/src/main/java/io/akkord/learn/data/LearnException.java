@@ -8,6 +8,9 @@ import io.akkord.api.AkkordException;
  */
 public class LearnException extends AkkordException {
 
+    /** The mark of {@link RowRefusals}. It is transient because the other fields of a failure are stored in the journal. */
+    transient boolean isAboutOneRow;
+
     /** Creates an exception with the given message. */
     public LearnException(String message) {
         super(message);

@@ -259,7 +259,7 @@ public record Rows(
                     + layout.width() + " numbers and " + layout.texts().size() + " strings");
         }
         first(Double::isInfinite).ifPresent(at -> {
-            throw new LearnException(
+            throw RowRefusals.of(
                     "\"" + layout.name(column(at)) + "\" is " + numbers[at] + " in a row; give finite numbers");
         });
     }
@@ -273,7 +273,7 @@ public record Rows(
     public void requireComplete(Layout layout, IntPredicate isNeeded) {
         for (int at = 0; at < numbers.length; at++) {
             if (Double.isNaN(numbers[at]) && isNeeded.test(column(at))) {
-                throw new LearnException("\"" + layout.name(column(at))
+                throw RowRefusals.of("\"" + layout.name(column(at))
                         + "\" is missing in a row, and this model does not support missing values; fit it"
                         + " after Prepare.impute()");
             }

@@ -1,7 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.learn.onnx.format.OnnxNode;
@@ -56,7 +56,7 @@ final class MissingValues {
         double[] values = rows.values();
         for (int at = 0; at < values.length; at++) {
             if (Double.isNaN(values[at]) && (needed.get(rows.column(at)) || neededByTrees.get(rows.column(at)))) {
-                throw new LearnException(
+                throw RowRefusals.of(
                         "\"" + layout.name(rows.column(at)) + "\" is missing in a row, and " + reason(rows.column(at)));
             }
         }

@@ -4,7 +4,7 @@ import ai.onnxruntime.OnnxJavaType;
 import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtException;
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -60,8 +60,7 @@ record ModelInput(String name, OnnxJavaType type, List<Integer> shape, int first
             for (int column = first; column < first + width; column++) {
                 double number = rows.at(row, column);
                 if (!takes(number)) {
-                    throw new LearnException(
-                            "\"" + layout.name(column) + "\" is " + number + " in a row, " + objection());
+                    throw RowRefusals.of("\"" + layout.name(column) + "\" is " + number + " in a row, " + objection());
                 }
                 put(number, out);
             }

@@ -1,7 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.learn.onnx.format.OnnxNode;
@@ -87,7 +87,7 @@ final class TextFilter {
         StringBuilder out = new StringBuilder(text.length());
         text.codePoints().forEach(character -> {
             if (known.contains(character)) {
-                throw new LearnException(String.format(
+                throw RowRefusals.of(String.format(
                         Locale.ROOT,
                         "\"%s\" has the character U+%04X in a row, which the model uses, but which ONNX Runtime for Java"
                                 + " cannot take; fit and export the model without such characters",
