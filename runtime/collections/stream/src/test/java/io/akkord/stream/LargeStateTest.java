@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +85,8 @@ public class LargeStateTest extends StreamFixture {
         Files.write(file, bytes);
 
         assertThatThrownBy(() -> run(NIGHTLY.withParallelism(2), 10))
-                .hasMessageContaining(file.getFileName() + " is damaged");
+                .hasMessageContaining(file.getFileName() + " is damaged")
+                .hasRootCauseInstanceOf(FileSystemException.class);
     }
 
     @Test

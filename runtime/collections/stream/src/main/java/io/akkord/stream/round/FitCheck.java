@@ -1,6 +1,7 @@
 package io.akkord.stream.round;
 
 import io.akkord.api.Operation1;
+import io.akkord.storage.store.Unavailable;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
@@ -15,10 +16,13 @@ import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.task.LookupTables;
 import io.akkord.stream.internal.task.Receipt;
 import io.akkord.stream.value.StreamException;
+import java.nio.file.FileSystemException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Checks that a program can continue a stream's state and sinks. It remembers its verdicts, because a takeover asks several times. */
 public final class FitCheck {
@@ -77,7 +81,7 @@ public final class FitCheck {
             }
             return now;
         } catch (StreamException e) {
-            if (String.valueOf(e.getMessage()).contains(stored.life().folder().name())
+            if (isCausedByStorage(e)
                     && series.rounds().stream().anyMatch(round -> !round.state().isFinal())) {
                 throw new StreamException(
                         "it has replaced files of its state while they were checked against this program; pause it first",
@@ -85,6 +89,11 @@ public final class FitCheck {
             }
             throw unfit(stage, e);
         }
+    }
+
+    private static boolean isCausedByStorage(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof FileSystemException || cause instanceof Unavailable);
     }
 
     public static StreamException unfit(Stage.Keyed stage, Exception cause) {

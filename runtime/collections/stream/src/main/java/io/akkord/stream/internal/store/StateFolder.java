@@ -7,6 +7,7 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -119,9 +120,12 @@ public record StateFolder(String name) {
         return storage.open(storage.find(url(file)).orElseThrow(() -> unusable(file, "is missing")));
     }
 
+    /** The cause distinguishes this failure from state that does not fit a program. */
     private StreamException unusable(String file, String why) {
-        return new StreamException("the state file " + Redaction.address(url(file)) + " " + why
-                + "; restore it from a backup and resume the stream, or rewind the stream to compute its state again");
+        return new StreamException(
+                "the state file " + Redaction.address(url(file)) + " " + why
+                        + "; restore it from a backup and resume the stream, or rewind the stream to compute its state again",
+                new FileSystemException(file, null, why));
     }
 
     /** Deletes the files of earlier batches that these versions do not need. No later version can need them either. */
