@@ -4,10 +4,9 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
-import io.akkord.table.query.SkippedRows;
+import io.akkord.table.query.Notices;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.table.value.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -58,13 +57,13 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
     /** Tells each guess about files once, and warnings each time. */
     public Consumer<String> guesses() {
         Set<String> told = new HashSet<>();
-        return guess -> {
-            if (guess.startsWith(SkippedRows.REPORT) || guess.startsWith(CsvOutput.WARNING)) {
-                remark(guess);
-            } else if (told.add(guess)) {
-                remark("guessed: " + guess);
-            }
-        };
+        return new Notices.SplitListener(
+                guess -> {
+                    if (told.add(guess)) {
+                        remark("guessed: " + guess);
+                    }
+                },
+                this::remark);
     }
 
     /** With a message that a terminal can show, whatever data it cites. */

@@ -13,7 +13,16 @@ public interface Notices {
 
     void warn(String report);
 
+    /** A listener that receives warnings separately from guesses. Any other listener accepts both. */
+    record SplitListener(Consumer<String> guesses, Consumer<String> warnings) implements Consumer<String> {
+        @Override
+        public void accept(String guess) {
+            guesses.accept(guess);
+        }
+    }
+
     static Notices to(Consumer<String> listener) {
+        Consumer<String> warnings = listener instanceof SplitListener split ? split.warnings() : listener;
         return new Notices() {
             @Override
             public void planned(Query query) {
@@ -22,7 +31,7 @@ public interface Notices {
 
             @Override
             public void warn(String report) {
-                listener.accept(report);
+                warnings.accept(report);
             }
         };
     }

@@ -24,8 +24,7 @@ import java.util.Set;
 
 /** What is skipped in one source under {@code ignore_errors}. Immutable. */
 public final class SkippedRows {
-    /** Each report begins with this word, and no guess does. */
-    public static final String REPORT = "skipped ";
+    private static final String REPORT = "skipped ";
 
     private static final long KEPT_CHARACTERS = 1 << 20;
     private static final List<Column> FILE_COLUMNS = TypeInference.columns(ScannedFile.class, List.of());

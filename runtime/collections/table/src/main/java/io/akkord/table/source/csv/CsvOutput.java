@@ -46,7 +46,7 @@ public final class CsvOutput {
     }
 
     /** How a warning about written CSV begins. */
-    public static final String WARNING = "wrote CSV ";
+    private static final String WARNING = "wrote CSV ";
 
     private static final CsvSettings NO_OPTIONS = CsvSettings.of(GivenOptions.none(), Integer.MAX_VALUE);
     private static final int TRIED_NAMES = 8;
