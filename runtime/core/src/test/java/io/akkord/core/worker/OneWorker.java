@@ -84,6 +84,7 @@ final class OneWorker {
             case "isCounted" -> counted;
             case "running" -> List.copyOf(running);
             case "unreachable" -> Set.copyOf(unreachable);
+            case "storeWaits" -> Map.of();
             case "nanos" -> nanos;
             case "hasRoomToSupervisor" -> true;
             default -> null;
