@@ -55,7 +55,10 @@ class FuturesTest extends InEverySession {
     @ParameterizedTest
     @MethodSource("all")
     void aCallThatTakesTooLongEndsWithItsGraph(Session session) {
+        // A call that times out before the session has reached its cluster submits no graph.
+        session.compute(three);
         Task<Integer> endless = gate.waiting().withRetry(RetryPolicy.tries(1000));
+
         Throwable late = catchThrowable(() -> session.compute(endless, SHORT));
 
         assertThat(late).isInstanceOf(WaitTimeoutException.class).hasMessageContaining("within PT0.05S");

@@ -45,7 +45,8 @@ class ClusterCommandsTest {
                         "recomputed",
                         "attemptsLost",
                         "epoch",
-                        "workers");
+                        "workers",
+                        "attributes");
         assertThat(alpha.get("graph").asText()).isEqualTo("alpha");
         assertThat(alpha.get("recorded").asInt()).isEqualTo(5);
         assertThat(cluster.isClosed()).isTrue();
