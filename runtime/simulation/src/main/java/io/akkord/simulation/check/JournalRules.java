@@ -36,6 +36,8 @@ public final class JournalRules {
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
     private final BitSet declaredLost = new BitSet();
+    /** Bodies that were told of their cancellation, which they may end with. */
+    private final BitSet cancelledBodies = new BitSet();
     /** Recorded tasks whose results the journal or the checkpoint store has. */
     private final BitSet durable = new BitSet();
 
@@ -116,6 +118,10 @@ public final class JournalRules {
             retriedReruns.set(retry.task(), recorded.get(retry.task()));
         } else if (event instanceof GraphEvent.TaskFailed failure) {
             fail(failure);
+        } else if (event instanceof GraphEvent.CleanUpsRequested requested) {
+            Arrays.stream(requested.tasks())
+                    .filter(task -> !tasks.calls(task).isEmpty())
+                    .forEach(cancelledBodies::set);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
             Arrays.stream(revived.tasks()).filter(task -> task >= 0).forEach(failed::clear);
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
@@ -257,6 +263,7 @@ public final class JournalRules {
                 tasks.mayFail(failure.task())
                         || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
+                        || cancelledBodies.get(failure.task())
                         || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
                         || (kind.isImpure() && failure.worker() < 0),
                 () -> "task " + failure.task() + " of kind " + kind + " is recorded as failed");
