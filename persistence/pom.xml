@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-execution</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-storage</artifactId>
     </dependency>
     <!-- Before Akka, whose older one would reach programs that have Akkord as a library. -->

@@ -2,11 +2,11 @@ package io.akkord.actors;
 
 import akka.actor.AddressFromURIString;
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.VersionAnnouncement;
+import io.akkord.core.access.Pass;
 import io.akkord.execution.handshake.Handshake;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.akkord.actors.access;
 
+import io.akkord.core.access.Pass;
 import io.akkord.core.access.Users;
 import java.nio.file.Path;
 import java.util.Optional;

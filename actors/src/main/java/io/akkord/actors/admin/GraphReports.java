@@ -1,12 +1,9 @@
 package io.akkord.actors.admin;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -14,6 +11,9 @@ import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.RetryReport;
@@ -112,7 +112,7 @@ public final class GraphReports {
 
     /** Answers an operator about a graph that has a history and no supervisor. */
     public static void describe(
-            ActorSystem<?> system, JournalBackend backend, GraphSummary summary, ActorRef<ClientReply> operator) {
+            ActorSystem<?> system, JournalBackend backend, GraphSummary summary, Recipient<ClientReply> operator) {
         new LiveJournal(system, backend)
                 .beganMillis(GraphHistories.idOf(summary.status().id()))
                 .exceptionally(unreadable -> 0L)

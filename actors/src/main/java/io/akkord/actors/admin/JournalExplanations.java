@@ -1,6 +1,5 @@
 package io.akkord.actors.admin;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.PersistenceQuery;
@@ -8,9 +7,10 @@ import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import io.akkord.actors.inline.JournalInlineResults;
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.api.GraphId;
 import io.akkord.core.explain.Explainer;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
@@ -47,7 +47,7 @@ public final class JournalExplanations {
      * @param present what the supervisor knows beside them
      */
     public void explain(
-            String task, long firstEvent, long lastEvent, Optional<String> present, ActorRef<ClientReply> client) {
+            String task, long firstEvent, long lastEvent, Optional<String> present, Recipient<ClientReply> client) {
         if (graph.isTransient()) {
             client.tell(new ClientReply.ResultMissing(
                     "graph " + graph + " has durability none: without a journal nothing can be explained"));

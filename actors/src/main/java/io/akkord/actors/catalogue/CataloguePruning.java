@@ -2,12 +2,13 @@ package io.akkord.actors.catalogue;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.index.GraphPruner;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.name.UserNames;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
 import java.util.ArrayDeque;
@@ -117,7 +118,8 @@ final class CataloguePruning {
             told.put(graph, seconds);
             allowance--;
             unanswered++;
-            Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.PruneGraph(context.getSelf()));
+            Supervisors.get(context.getSystem())
+                    .tell(graph, new GraphCommand.PruneGraph(ActorRecipient.of(context.getSelf())));
         }
         if (told.isEmpty()) {
             whenDone.run();

@@ -7,8 +7,9 @@ import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,7 +65,10 @@ public final class CatalogueSettling {
 
     private static CompletionStage<Void> ask(ActorSystem<?> system, ActorRef<CatalogueCommand> catalogue) {
         return AskPattern.<CatalogueCommand, CatalogueReply>ask(
-                        catalogue, CatalogueCommand.ListGraphs::new, PATIENCE, system.scheduler())
+                        catalogue,
+                        asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
+                        PATIENCE,
+                        system.scheduler())
                 .handle((reply, late) -> null);
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.actors.catalogue;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -9,17 +8,18 @@ import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.core.coordination.Arbiter;
 import io.akkord.core.coordination.CoordinationEvent;
 import io.akkord.core.coordination.CoordinationState;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.SpaceLevel;
+import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.clock.AwakeClock;
+import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.persistence.schema.CoordinationEventSchema;
 import java.time.Duration;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
     /** A program that is its own cluster has the journal to itself: the owners that it finds there were earlier programs. */
     private final boolean findsOnlyDead;
 
-    private final Map<String, ActorRef<ClientReply>> addresses = new HashMap<>();
+    private final Map<String, Recipient<ClientReply>> addresses = new HashMap<>();
     private @Nullable Arbiter arbiter;
     private boolean decideAsked;
     private long heardUpToNanos = AwakeClock.nanoTime();

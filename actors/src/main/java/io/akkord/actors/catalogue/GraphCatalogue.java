@@ -1,6 +1,5 @@
 package io.akkord.actors.catalogue;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -8,14 +7,16 @@ import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
 import io.akkord.persistence.chain.Damage;
@@ -178,7 +179,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         if (state.isIndexed() && command instanceof CatalogueCommand.EnterGraph enter) {
             tellEntered(enter);
             loading.hold(new CatalogueCommand.EnterGraph(
-                    enter.graph(), context.getSystem().ignoreRef()));
+                    enter.graph(), ActorRecipient.of(context.getSystem().ignoreRef())));
         } else if (!(command instanceof Wake)) {
             loading.hold(command);
         }
@@ -210,7 +211,10 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private void take(CatalogueState state, IndexedGraphs graphs) {
         graphs.giveTo(state);
         graphs.deleted().forEach(graph -> Supervisors.get(context.getSystem())
-                .tell(graph, new GraphCommand.WakeGraph(context.getSystem().ignoreRef())));
+                .tell(
+                        graph,
+                        new GraphCommand.WakeGraph(
+                                ActorRecipient.of(context.getSystem().ignoreRef()))));
     }
 
     @Override
@@ -316,7 +320,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         return Effect().none();
     }
 
-    private Effect<CatalogueEvent, CatalogueState> refuse(ActorRef<CatalogueReply> who) {
+    private Effect<CatalogueEvent, CatalogueState> refuse(Recipient<CatalogueReply> who) {
         damage.ifPresent(found -> who.tell(new CatalogueReply.Unusable(found.message())));
         return Effect().none();
     }
@@ -436,7 +440,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         Statistics.get(context.getSystem()).catalogueHas(state.open().size(), books.useByOwner());
         for (String graph : calls.due(state.open(), System.currentTimeMillis())) {
             if (!leftovers.isWaiting(graph)) {
-                Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(context.getSelf()));
+                Supervisors.get(context.getSystem())
+                        .tell(graph, new GraphCommand.WakeGraph(ActorRecipient.of(context.getSelf())));
             }
         }
         lookUp();

@@ -1,12 +1,12 @@
 package io.akkord.actors.catalogue;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.persistence.catalogue.CatalogueState;
 import io.akkord.persistence.catalogue.CatalogueState.Charge;
 import io.akkord.persistence.schema.CatalogueEvent;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class QuotaAccounting {
 
     private final Accounts accounts = new Accounts();
-    private final Map<String, ActorRef<CatalogueReply>> supervisors = new HashMap<>();
+    private final Map<String, Recipient<CatalogueReply>> supervisors = new HashMap<>();
     private final Map<String, Charge> unrecorded = new LinkedHashMap<>();
 
     void recovered(CatalogueState state) {

@@ -16,7 +16,7 @@ import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.schema.EventSchema;

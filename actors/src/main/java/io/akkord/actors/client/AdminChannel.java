@@ -2,21 +2,22 @@ package io.akkord.actors.client;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.operator.OperatorChannel;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.access.Pass;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ final class AdminChannel implements OperatorChannel {
 
     @Override
     public <R extends ClientReply> R askGraph(
-            Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
+            Class<R> kind, GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {
         require(ClusterFeature.OPERATOR_REQUESTS);
         ClientReply reply = Results.await(gateway.ask(graph.value(), command));
         if (reply instanceof ClientReply.Accepted accepted && accepted.status().epoch() == 0) {

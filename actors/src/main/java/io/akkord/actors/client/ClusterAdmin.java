@@ -1,18 +1,18 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.access.Pass;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.execution.transfer.Intake;
-import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.store.JournalStore;
 import java.time.Duration;
 import java.util.List;

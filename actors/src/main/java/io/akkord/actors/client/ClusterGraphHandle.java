@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -12,6 +10,8 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.call.OutputNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
@@ -16,6 +14,8 @@ import io.akkord.api.TaskFuture;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.log.Notice;
 import io.akkord.execution.trace.GraphSpans;
 import java.util.ArrayList;

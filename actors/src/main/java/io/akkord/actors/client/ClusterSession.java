@@ -1,11 +1,11 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.access.Pass;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,10 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.api.Results;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.CodePart;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.code.CodeFile;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.ProgramFiles;
@@ -116,7 +117,7 @@ final class CodeSender {
         long upload = UUID.randomUUID().getLeastSignificantBits();
         int setbacks = 0;
         for (int index = 0; index != CodeStore.WHOLE; ) {
-            CodeStore.Part part = file.part(upload, index);
+            CodePart part = file.part(upload, index);
             ClientReply reply = Results.await(gateway.askGateway(
                     client -> new GatewayCommand.StoreCode(part, client), part.last() ? LAST_PART_TRY : TRY));
             if (!(reply instanceof ClientReply.PartTaken taken)) {

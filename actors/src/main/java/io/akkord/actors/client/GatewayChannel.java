@@ -1,15 +1,16 @@
 package io.akkord.actors.client;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.execution.coordination.ArbiterChannel;
 import io.akkord.execution.coordination.CoordinationClient;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class GatewayChannel implements ArbiterChannel {
     /** The classic one: typed systems of one name are equal. */
     private akka.actor.@Nullable ActorSystem system;
 
-    private @Nullable ActorRef<ClientReply> address;
+    private @Nullable Recipient<ClientReply> address;
     private Runnable avoid = () -> {};
 
     private GatewayChannel(GatewayClient gateway) {
@@ -44,11 +45,12 @@ final class GatewayChannel implements ArbiterChannel {
     }
 
     /** Empty while the actor system ends. */
-    private Optional<ActorRef<ClientReply>> address(CoordinationClient client) {
+    private Optional<Recipient<ClientReply>> address(CoordinationClient client) {
         ActorSystem<?> present = gateway.system();
         try {
             if (!present.classicSystem().equals(system)) {
-                address = present.systemActorOf(receiver(client), "akkord-asker-" + name, Props.empty());
+                address = ActorRecipient.of(
+                        present.systemActorOf(receiver(client), "akkord-asker-" + name, Props.empty()));
                 system = present.classicSystem();
             }
             return Optional.ofNullable(address);

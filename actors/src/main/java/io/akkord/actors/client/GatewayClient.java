@@ -3,14 +3,15 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.access.Pass;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Results;
+import io.akkord.core.access.Pass;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.call.CommitBarrier;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
@@ -206,30 +207,30 @@ final class GatewayClient implements AutoCloseable {
         LATER.execute(again);
     }
 
-    CompletionStage<ClientReply> ask(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
+    CompletionStage<ClientReply> ask(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
         return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), TRY);
     }
 
     /** As {@link #ask}, for answers that take longer to find. */
     CompletionStage<ClientReply> ask(
-            String graph, Function<ActorRef<ClientReply>, GraphCommand> question, Duration tryTime) {
+            String graph, Function<Recipient<ClientReply>, GraphCommand> question, Duration tryTime) {
         return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), tryTime);
     }
 
     /** As {@link #ask}, for answers that come when something has happened: waits for ever, asking again now and then. */
-    CompletionStage<ClientReply> await(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
+    CompletionStage<ClientReply> await(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
         return toGateway(
                 client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS);
     }
 
     /** As {@link #await}, but fails if nothing has happened after one long try. */
-    CompletionStage<ClientReply> awaitOnce(String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
+    CompletionStage<ClientReply> awaitOnce(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
         return toGateway(
                 client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ONCE);
     }
 
     CompletionStage<ClientReply> askGateway(
-            Function<ActorRef<ClientReply>, GatewayCommand> question, Duration tryTime) {
+            Function<Recipient<ClientReply>, GatewayCommand> question, Duration tryTime) {
         return toGateway(question, tryTime, Persistence.WITHIN_PATIENCE);
     }
 
@@ -239,7 +240,7 @@ final class GatewayClient implements AutoCloseable {
     }
 
     private CompletionStage<ClientReply> toGateway(
-            Function<ActorRef<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
+            Function<Recipient<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
         CommitBarrier.await();
         return start(
                 new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence));

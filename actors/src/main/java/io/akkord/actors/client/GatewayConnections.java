@@ -3,7 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.protocol.GatewayCommand;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

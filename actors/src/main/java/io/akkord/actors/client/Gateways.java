@@ -7,12 +7,14 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.ReconnectProbe;
 import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,9 +91,9 @@ final class Gateways {
      * @throws IllegalStateException if the actor system has ended
      */
     CompletionStage<ClientReply> ask(
-            int way, Function<ActorRef<ClientReply>, GatewayCommand> question, Duration tryTime) {
+            int way, Function<Recipient<ClientReply>, GatewayCommand> question, Duration tryTime) {
         CompletionStage<Void> met = knock.met();
-        return Replies.<ClientReply>ask(system, client -> tell(way, question.apply(client)), tryTime)
+        return Replies.<ClientReply>ask(system, client -> tell(way, question.apply(ActorRecipient.of(client))), tryTime)
                 .toCompletableFuture()
                 .minimalCompletionStage()
                 .thenCompose(reply -> afterMeeting(met, reply));

@@ -1,9 +1,5 @@
 package io.akkord.actors.client;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
@@ -11,6 +7,10 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -86,7 +86,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     }
 
     /** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
-    private CompletionStage<GraphStatus> askTwoLives(Function<ActorRef<ClientReply>, GraphCommand> request) {
+    private CompletionStage<GraphStatus> askTwoLives(Function<Recipient<ClientReply>, GraphCommand> request) {
         return gateway.ask(id.value(), request)
                 .thenCompose(reply -> reply instanceof ClientReply.Status
                         ? soon(() -> askTwoLives(request))

@@ -1,8 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -13,6 +10,9 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,7 @@ package io.akkord.actors.client;
 
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Graph;
@@ -25,6 +24,8 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.message.DurationText;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.value.ValueCodec;
@@ -260,7 +261,9 @@ final class GraphStarter {
 
     /** The graph's supervisor begins, and reads its journal, while the graph is compiled here. */
     private void wake(GraphId id) {
-        gateway.tell(id.value(), new GraphCommand.GetStatus(gateway.system().ignoreRef()));
+        gateway.tell(
+                id.value(),
+                new GraphCommand.GetStatus(ActorRecipient.of(gateway.system().ignoreRef())));
     }
 
     private Map<String, CompletionStage<ClientReply>> askEarly(

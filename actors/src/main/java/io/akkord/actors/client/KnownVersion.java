@@ -1,11 +1,11 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

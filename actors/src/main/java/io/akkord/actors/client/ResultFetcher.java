@@ -1,8 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphDamagedException;
@@ -14,6 +11,9 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.attribute.RefusalException;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;

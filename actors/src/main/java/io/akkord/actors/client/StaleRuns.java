@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
@@ -11,6 +9,8 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

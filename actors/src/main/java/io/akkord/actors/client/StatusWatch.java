@@ -7,12 +7,13 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -116,7 +117,9 @@ final class StatusWatch extends AbstractBehavior<Object> {
         }
         answered = false;
         avoid = gateway.tell(
-                graph, new GraphCommand.WatchGraph(getContext().getSelf().narrow()));
+                graph,
+                new GraphCommand.WatchGraph(
+                        ActorRecipient.of(getContext().getSelf().narrow())));
         return this;
     }
 

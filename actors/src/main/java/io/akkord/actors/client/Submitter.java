@@ -1,12 +1,12 @@
 package io.akkord.actors.client;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +50,12 @@ final class Submitter {
 
     /** Makes the command that carries the last part. */
     interface Closing {
-        GraphCommand command(byte[] lastPart, ActorRef<ClientReply> client);
+        GraphCommand command(byte[] lastPart, Recipient<ClientReply> client);
     }
 
     /** Makes the command that carries another part. */
     interface Carrier {
-        GraphCommand command(int index, byte[] part, ActorRef<ClientReply> client);
+        GraphCommand command(int index, byte[] part, Recipient<ClientReply> client);
     }
 
     /** Sends what has a sequence number: all parts but the last, then that one; the status once the journal has it. */

@@ -2,10 +2,10 @@ package io.akkord.actors.compat;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.core.message.Build;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 
 /**
  * Answers clients of the first protocol at the path where they expect the gateway, and tells them that the protocol has

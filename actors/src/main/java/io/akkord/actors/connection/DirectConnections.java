@@ -8,7 +8,10 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
+import io.akkord.core.link.Route;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.NodeAddresses;
@@ -264,6 +267,10 @@ public final class DirectConnections implements Extension, OtherProtocol {
         } else {
             Replies.send(actor, message);
         }
+    }
+
+    public <T> void send(Recipient<T> recipient, T message) {
+        send(ActorRecipient.refOf(recipient), message);
     }
 
     private Peer peer(Address node, FrameCodec present) {

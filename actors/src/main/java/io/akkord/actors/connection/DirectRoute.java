@@ -1,6 +1,7 @@
 package io.akkord.actors.connection;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.core.link.Route;
 import org.jspecify.annotations.Nullable;
 
 /** A route that uses the direct connection to an actor's node, and Akka's remoting when that cannot take a frame. */

@@ -5,7 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.core.protocol.WorkerCommand;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;

@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.CheckpointStore;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

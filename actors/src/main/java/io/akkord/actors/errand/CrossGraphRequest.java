@@ -1,10 +1,11 @@
 package io.akkord.actors.errand;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,19 +21,19 @@ abstract class CrossGraphRequest {
     private record Again() {}
 
     /** What is asked first, and whenever no answer has come. */
-    abstract GraphCommand question(ActorRef<ClientReply> self);
+    abstract GraphCommand question(Recipient<ClientReply> self);
 
     /**
      * Takes an answer; whether the errand is done. May block.
      *
      * @param ask asks a further question
      */
-    abstract boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask);
+    abstract boolean take(ClientReply reply, Consumer<Function<Recipient<ClientReply>, GraphCommand>> ask);
 
     /** @param other reaches the supervisor of the other graph */
     final Behavior<Object> behavior(Consumer<GraphCommand> other) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            ActorRef<ClientReply> self = context.getSelf().narrow();
+            Recipient<ClientReply> self = ActorRecipient.of(context.getSelf().narrow());
             timers.startTimerWithFixedDelay(new Again(), AGAIN);
             other.accept(question(self));
             return Behaviors.receiveMessage(message -> {

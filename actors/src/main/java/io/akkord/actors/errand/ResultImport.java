@@ -1,8 +1,5 @@
 package io.akkord.actors.errand;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphCancelledException;
@@ -12,9 +9,12 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;
-import io.akkord.persistence.checkpoint.CheckpointException;
-import io.akkord.persistence.checkpoint.GivenValues;
-import io.akkord.persistence.checkpoint.StoreAwayException;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.checkpoint.CheckpointException;
+import io.akkord.execution.checkpoint.GivenValues;
+import io.akkord.execution.checkpoint.StoreAwayException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,13 +49,13 @@ final class ResultImport extends CrossGraphRequest {
     }
 
     @Override
-    GraphCommand question(ActorRef<ClientReply> self) {
+    GraphCommand question(Recipient<ClientReply> self) {
         return new GraphCommand.GetResult(wanted.key(), self);
     }
 
     /** A damaged graph may be repaired, and one that runs may grow the key: it is missing only behind the graph's end. */
     @Override
-    boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask) {
+    boolean take(ClientReply reply, Consumer<Function<Recipient<ClientReply>, GraphCommand>> ask) {
         if (reply instanceof ClientReply.ResultAt) {
             ask.accept(self -> new GraphCommand.GetStored(wanted.key(), self));
         } else if (reply instanceof ClientReply.ResultMissing none) {

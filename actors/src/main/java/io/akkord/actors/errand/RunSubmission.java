@@ -1,11 +1,11 @@
 package io.akkord.actors.errand;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphOptions;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.decision.Instruction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ final class RunSubmission extends CrossGraphRequest {
     }
 
     @Override
-    GraphCommand question(ActorRef<ClientReply> self) {
+    GraphCommand question(Recipient<ClientReply> self) {
         return new GraphCommand.SubmitGraph(
                 1,
                 SegmentCodec.digest(run.segment()),
@@ -35,7 +35,7 @@ final class RunSubmission extends CrossGraphRequest {
     }
 
     @Override
-    boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask) {
+    boolean take(ClientReply reply, Consumer<Function<Recipient<ClientReply>, GraphCommand>> ask) {
         if (reply instanceof ClientReply.Refused refused) {
             if (refused.attributes().get(AttributeKeys.TEMPORARY).orElse(false)) {
                 return false;

@@ -1,15 +1,15 @@
 package io.akkord.actors.errand;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.Results;
 import io.akkord.core.await.Given;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.checkpoint.GivenValues;
-import io.akkord.persistence.checkpoint.StoreAwayException;
+import io.akkord.execution.checkpoint.GivenValues;
+import io.akkord.execution.checkpoint.StoreAwayException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class SignalIntake {
     private final SignalParts parts = new SignalParts();
 
     /** Who has sent the signals that are being stored, or sent them again. */
-    private final Map<Long, List<ActorRef<ClientReply>>> storing = new HashMap<>();
+    private final Map<Long, List<Recipient<ClientReply>>> storing = new HashMap<>();
 
     SignalIntake(GraphScheduler scheduler, SupervisorPort supervisor, GivenValues values, Executor disk) {
         this.scheduler = scheduler;
@@ -61,7 +61,7 @@ final class SignalIntake {
     }
 
     void take(GraphCommand.SendSignal signal) {
-        List<ActorRef<ClientReply>> senders = storing.get(signal.id());
+        List<Recipient<ClientReply>> senders = storing.get(signal.id());
         if (senders != null) {
             senders.add(signal.replyTo());
         } else if (isSettled(signal.id())) {

@@ -1,6 +1,6 @@
 package io.akkord.actors.errand;
 
-import io.akkord.actors.membership.AwakeClock;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.akkord.actors.errand;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.Optional;
 
 /** What the supervisor does for its errands. */
@@ -16,5 +16,5 @@ public interface SupervisorPort {
     void tell(GraphId graph, GraphCommand command);
 
     /** Tells a client the refusal; if there is none, that the journal holds what it asked for, once that is so. */
-    void answer(Optional<String> refusal, ActorRef<ClientReply> client);
+    void answer(Optional<String> refusal, Recipient<ClientReply> client);
 }

@@ -3,10 +3,10 @@ package io.akkord.actors.fetch;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
+import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.value.ValueCodec;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 
 /** What a worker provides for receiving the inputs of one graph. */
 public record FetchTarget(

@@ -1,7 +1,7 @@
 package io.akkord.actors.fetch;
 
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.persistence.checkpoint.StoreAwayException;
+import io.akkord.execution.checkpoint.StoreAwayException;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;

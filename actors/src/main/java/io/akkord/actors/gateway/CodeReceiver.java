@@ -1,20 +1,20 @@
 package io.akkord.actors.gateway;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.CodePart;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.SpaceLevel;
-import io.akkord.execution.code.CodeStore;
+import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.checkpoint.StoreAwayException;
+import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.StoreMarker;
 import io.akkord.execution.code.SharedCode;
-import io.akkord.persistence.checkpoint.StoreAwayException;
-import io.akkord.persistence.checkpoint.StoreMarker;
-import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -58,14 +58,14 @@ public final class CodeReceiver {
                 .build();
     }
 
-    private ClientReply take(CodeStore.Part part) throws IOException {
+    private ClientReply take(CodePart part) throws IOException {
         StoreMarker.requireMounted(place);
         return space.isAtLeast(SpaceLevel.NO_ADMISSION)
                 ? new ClientReply.Refused(space.refusal())
                 : new ClientReply.PartTaken(store.take(part));
     }
 
-    private Behavior<GatewayCommand> answer(ActorRef<ClientReply> client, Callable<ClientReply> reply) {
+    private Behavior<GatewayCommand> answer(Recipient<ClientReply> client, Callable<ClientReply> reply) {
         try {
             lines.send(
                     client,

@@ -12,17 +12,19 @@ import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.name.UserNames;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.IndexUnusableException;
 import java.time.Duration;
@@ -132,10 +134,10 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     /** @param afterwards is done when the history is gone, before the client is told */
-    private void prune(String graph, ActorRef<ClientReply> client, Supplier<CompletionStage<?>> afterwards) {
+    private void prune(String graph, Recipient<ClientReply> client, Supplier<CompletionStage<?>> afterwards) {
         AskPattern.<GatewayCommand, CatalogueCommand>ask(
                         getContext().getSelf(),
-                        told -> new GatewayCommand.ToGraph(graph, new GraphCommand.PruneGraph(told)),
+                        told -> new GatewayCommand.ToGraph(graph, new GraphCommand.PruneGraph(ActorRecipient.of(told))),
                         Duration.ofSeconds(30),
                         getContext().getSystem().scheduler())
                 .thenAccept(answer -> {
@@ -151,7 +153,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                 });
     }
 
-    private static void tellDeleted(ActorRef<ClientReply> client, @Nullable Throwable error) {
+    private static void tellDeleted(Recipient<ClientReply> client, @Nullable Throwable error) {
         if (error == null) {
             client.tell(new ClientReply.Deleted());
         } else if (Results.causeOf(error) instanceof IndexUnusableException lasting) {
@@ -181,9 +183,9 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private Behavior<GatewayCommand> onList(GatewayCommand.ListAll list) {
-        ActorRef<CatalogueReply> listing = getContext()
+        Recipient<CatalogueReply> listing = ActorRecipient.of(getContext()
                 .<Object>spawnAnonymous(Listing.create(getContext().getSelf(), list.replyTo()))
-                .narrow();
+                .narrow());
         catalogue.tell(new CatalogueCommand.ListGraphs(listing));
         return this;
     }
@@ -192,7 +194,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     private Behavior<GatewayCommand> onListIds(GatewayCommand.ListIds list) {
         AskPattern.<CatalogueCommand, CatalogueReply>ask(
                         catalogue,
-                        CatalogueCommand.ListGraphs::new,
+                        asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
                         Duration.ofSeconds(5),
                         getContext().getSystem().scheduler())
                 .thenAccept(reply -> list.replyTo().tell(IdPage.of(reply, list)));

@@ -1,8 +1,8 @@
 package io.akkord.actors.gateway;
 
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;

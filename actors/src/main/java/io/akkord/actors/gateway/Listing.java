@@ -6,14 +6,16 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,17 +38,17 @@ final class Listing extends AbstractBehavior<Object> {
     private record Answer(String graph, @Nullable ClientReply reply) {}
 
     private final ActorRef<GatewayCommand> gateway;
-    private final ActorRef<ClientReply> client;
+    private final Recipient<ClientReply> client;
     private final List<GraphStatus> statuses = new ArrayList<>();
     private int missing;
 
-    private Listing(ActorContext<Object> context, ActorRef<GatewayCommand> gateway, ActorRef<ClientReply> client) {
+    private Listing(ActorContext<Object> context, ActorRef<GatewayCommand> gateway, Recipient<ClientReply> client) {
         super(context);
         this.gateway = gateway;
         this.client = client;
     }
 
-    static Behavior<Object> create(ActorRef<GatewayCommand> gateway, ActorRef<ClientReply> client) {
+    static Behavior<Object> create(ActorRef<GatewayCommand> gateway, Recipient<ClientReply> client) {
         return Behaviors.setup(context -> {
             context.scheduleOnce(PATIENCE, context.getSelf(), new NoCatalogue());
             return new Listing(context, gateway, client);
@@ -77,8 +79,8 @@ final class Listing extends AbstractBehavior<Object> {
                 .pipeToSelf(
                         Replies.<ClientReply>ask(
                                 getContext().getSystem(),
-                                self -> gateway.tell(
-                                        new GatewayCommand.ToGraph(graph, new GraphCommand.GetStatus(self))),
+                                self -> gateway.tell(new GatewayCommand.ToGraph(
+                                        graph, new GraphCommand.GetStatus(ActorRecipient.of(self)))),
                                 PATIENCE),
                         (reply, error) -> new Answer(graph, reply)));
         return endIfAll();

@@ -6,9 +6,9 @@ import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GatewayCommand;
 import java.util.List;
 import java.util.Optional;
 

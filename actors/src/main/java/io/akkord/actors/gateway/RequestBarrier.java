@@ -6,11 +6,12 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.entity.UncommittedEvents;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.core.coordination.Ask;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -72,8 +73,8 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
         if (!delayed.isEmpty() && System.nanoTime() - nextWakeNanos >= 0) {
             nextWakeNanos = System.nanoTime() + WAKE_INTERVAL.toNanos();
             // The only request that would start the next supervisor of a graph may be among the delayed ones.
-            GraphCommand wake =
-                    new GraphCommand.WakeGraph(context.asJava().getSystem().ignoreRef());
+            GraphCommand wake = new GraphCommand.WakeGraph(
+                    ActorRecipient.of(context.asJava().getSystem().ignoreRef()));
             uncommitted.unattended().forEach(graph -> gateway.accept(new GatewayCommand.ToGraph(graph.value(), wake)));
         }
         return Behaviors.same();

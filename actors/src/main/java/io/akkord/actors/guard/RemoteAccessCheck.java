@@ -4,14 +4,15 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.access.StreamOwnership;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.access.Action;
 import io.akkord.core.access.Caller;
 import io.akkord.core.access.Quota;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +76,8 @@ record RemoteAccessCheck(ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCom
     private CompletionStage<ClientReply> describeOwned(String graph, boolean mayBeNew) {
         return AskPattern.<GatewayCommand, ClientReply>ask(
                         gateway,
-                        self -> new GatewayCommand.ToGraph(graph, new GraphCommand.DescribeGraph(self)),
+                        self -> new GatewayCommand.ToGraph(
+                                graph, new GraphCommand.DescribeGraph(ActorRecipient.of(self))),
                         PATIENCE,
                         scheduler)
                 .thenCompose(reply -> StreamOwnership.roundBefore(graph)
@@ -111,7 +113,8 @@ record RemoteAccessCheck(ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCom
     private CompletionStage<Verdict> admission(Caller caller, String graph) {
         return AskPattern.<CatalogueCommand, CatalogueReply>ask(
                         catalogue,
-                        self -> new CatalogueCommand.AdmitGraph(graph, caller.name(), quota(caller), self),
+                        self -> new CatalogueCommand.AdmitGraph(
+                                graph, caller.name(), quota(caller), ActorRecipient.of(self)),
                         PATIENCE,
                         scheduler)
                 .thenApply(reply -> reply instanceof CatalogueReply.Unusable unusable

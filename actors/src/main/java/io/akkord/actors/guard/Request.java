@@ -2,10 +2,12 @@ package io.akkord.actors.guard;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.access.Action;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.Map;
 import java.util.Optional;
 
@@ -118,5 +120,9 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
     /** Whether it is allowed is nothing for the audit trail if it has no target: code is offered before each graph. */
     boolean isAudited() {
         return action.isAudited() && !target.isEmpty();
+    }
+
+    private Request(Action action, String subject, Recipient<?> replyTo) {
+        this(action, subject, ActorRecipient.refOf(replyTo));
     }
 }

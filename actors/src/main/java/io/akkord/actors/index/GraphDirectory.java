@@ -6,13 +6,9 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
@@ -20,6 +16,11 @@ import io.akkord.core.admin.GraphListing;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexUnusableException;
@@ -136,7 +137,10 @@ public final class GraphDirectory {
     /** The catalogue also knows the graphs that the index lacks while it is built, or that a damaged journal has lost. */
     private Stream<String> catalogued() {
         CatalogueReply reply = await(AskPattern.<CatalogueCommand, CatalogueReply>ask(
-                node.catalogue(), CatalogueCommand.ListGraphs::new, INDEX_WITHIN, system.scheduler()));
+                node.catalogue(),
+                asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
+                INDEX_WITHIN,
+                system.scheduler()));
         if (reply instanceof CatalogueReply.Listing all) {
             return Stream.concat(all.open().stream(), all.closed().stream());
         }
@@ -172,7 +176,8 @@ public final class GraphDirectory {
     private CompletionStage<Optional<ClientReply>> ask(GraphId graph) {
         return Replies.<ClientReply>ask(
                         system,
-                        replyTo -> node.supervisors().accept(graph.value(), new GraphCommand.GetListing(replyTo)),
+                        replyTo -> node.supervisors()
+                                .accept(graph.value(), new GraphCommand.GetListing(ActorRecipient.of(replyTo))),
                         ANSWER_WITHIN)
                 .toCompletableFuture()
                 .handle((reply, silent) -> Optional.ofNullable(reply));

@@ -1,14 +1,10 @@
 package io.akkord.actors.index;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
@@ -16,6 +12,10 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.name.UserNames;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.TaskResult;
@@ -121,7 +121,7 @@ public final class IndexEntry {
         });
     }
 
-    private Step answer(Optional<StoredName> found, GraphCommand command, ActorRef<ClientReply> client) {
+    private Step answer(Optional<StoredName> found, GraphCommand command, Recipient<ClientReply> client) {
         Optional<NameRecord> name = found.map(IndexCodec::decode);
         isFree = name.isEmpty();
         name.ifPresent(record -> Replies.send(client, pruned.answer(record, command)));

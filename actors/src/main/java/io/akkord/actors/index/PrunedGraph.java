@@ -1,12 +1,12 @@
 package io.akkord.actors.index;
 
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.status.TaskResult;
 import java.util.ArrayList;
 import java.util.List;

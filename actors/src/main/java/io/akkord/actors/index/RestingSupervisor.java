@@ -9,17 +9,18 @@ import io.akkord.actors.admin.GraphReports;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.name.RestingGraph;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.SpaceLevel;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
@@ -151,7 +152,7 @@ public final class RestingSupervisor {
         return command instanceof GraphCommand.DescribeGraph
                 || command instanceof GraphCommand.GetListing
                 || (command instanceof GraphCommand.GetStatus get
-                        && !get.replyTo().equals(system.ignoreRef()));
+                        && !ActorRecipient.refOf(get.replyTo()).equals(system.ignoreRef()));
     }
 
     private boolean mayWrite() {

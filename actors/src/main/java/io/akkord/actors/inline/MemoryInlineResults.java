@@ -1,7 +1,7 @@
 package io.akkord.actors.inline;
 
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.replay.InlineBatch;
+import io.akkord.core.supervisor.event.InlineBatch;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.akkord.actors.membership;
 import akka.event.EventStream;
 import akka.remote.PhiAccrualFailureDetector;
 import com.typesafe.config.Config;
+import io.akkord.execution.clock.AwakeClock;
 import java.util.concurrent.TimeUnit;
 import scala.Option;
 import scala.concurrent.duration.FiniteDuration;

@@ -1,6 +1,6 @@
 package io.akkord.actors.membership;
 
-import io.akkord.actors.membership.WorkerDirectory.Workers;
+import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerRotation;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** What the directory of this node last published, for whoever cannot wait for an answer. Safe for use by several threads. */
 public final class LatestWorkers {
 
-    private volatile Workers latest = new Workers(0, List.of(), Set.of(), List.of(), List.of());
+    private volatile Roster latest = new Roster(0, List.of(), Set.of(), List.of(), List.of());
     private final AtomicLong lost = new AtomicLong();
     private final WorkerRotation rotation = new WorkerRotation();
 
@@ -27,11 +27,11 @@ public final class LatestWorkers {
         lost.incrementAndGet();
     }
 
-    public Workers get() {
+    public Roster get() {
         return latest;
     }
 
-    void set(Workers now) {
+    void set(Roster now) {
         latest = now;
     }
 }

@@ -16,13 +16,16 @@ import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.LeaseReply;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.DurationText;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.execution.clock.AwakeClock;
+import io.akkord.execution.clock.SleeplessClock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -325,7 +328,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
                 self.workerId(),
                 coordinator.registration,
                 nanoTime.getAsLong(),
-                getContext().getSelf());
+                ActorRecipient.of(getContext().getSelf()));
         connections.send(coordinator.directory, beat);
         if (coordinator.unanswered > 0 && connections.isConnectedTo(coordinator.directory)) {
             coordinator.directory.tell(beat);
@@ -360,7 +363,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
 
     private void register(Coordinator coordinator) {
         coordinator.directory.tell(new DirectoryCommand.Register(
-                self, coordinator.node.longUid(), getContext().getSelf()));
+                self, coordinator.node.longUid(), ActorRecipient.of(getContext().getSelf())));
     }
 
     private Behavior<LeaseReply> onMembers(MembersChanged changed) {

@@ -1,7 +1,7 @@
 package io.akkord.actors.membership;
 
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.protocol.ClientReply;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -11,14 +11,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.cluster.UniqueAddress;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.LeaseReply;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.LeaseTable;
-import io.akkord.core.liveness.StuckBody;
-import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFiles;
 import java.time.Duration;
 import java.util.HashSet;
@@ -39,10 +40,10 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     private static final Duration TICK = Duration.ofMillis(250);
 
     /** From a supervisor on this node: tell me the workers now and whenever they change. */
-    public record Subscribe(ActorRef<Workers> subscriber) implements DirectoryCommand.Local {}
+    public record Subscribe(ActorRef<Roster> subscriber) implements DirectoryCommand.Local {}
 
     /** From a supervisor on this node that stops. */
-    public record Unsubscribe(ActorRef<Workers> subscriber) implements DirectoryCommand.Local {}
+    public record Unsubscribe(ActorRef<Roster> subscriber) implements DirectoryCommand.Local {}
 
     /** From this node, for an operator. */
     public record GetLeases(ActorRef<List<NodeReport.Lease>> replyTo) implements DirectoryCommand.Local {}
@@ -52,21 +53,6 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
 
     /** A heartbeat that came on a direct connection, and is answered on one. */
     private record DirectHeartbeat(DirectoryCommand.Heartbeat beat) implements DirectoryCommand.Local {}
-
-    /**
-     * The registered workers.
-     *
-     * @param version another one after each change
-     * @param leaving ids of those that are about to leave
-     * @param deaths what others were executing when their processes ended
-     * @param stuck bodies there that ignore their interrupt
-     */
-    public record Workers(
-            long version,
-            List<WorkerInfo> workers,
-            Set<String> leaving,
-            List<WorkerDeath> deaths,
-            List<StuckBody> stuck) {}
 
     private final LongSupplier nanoTime;
     private final LeaseTable leases;
@@ -79,7 +65,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     private final DeathRegister deaths;
     private final StuckRegister stuck = new StuckRegister();
     private final LeaveRequests leaveRequests = new LeaveRequests();
-    private final Set<ActorRef<Workers>> subscribers = new LinkedHashSet<>();
+    private final Set<ActorRef<Roster>> subscribers = new LinkedHashSet<>();
     private final Set<String> refused = new HashSet<>();
     private final LatestWorkers latest;
     private final NonMembers nonMembers;
@@ -167,7 +153,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     }
 
     private Behavior<DirectoryCommand> onHeartbeat(DirectoryCommand.Heartbeat beat, Consumer<LeaseReply> answer) {
-        if (nonMembers.ignores(beat.replyTo(), nanoTime.getAsLong())) {
+        if (nonMembers.ignores(ActorRecipient.refOf(beat.replyTo()), nanoTime.getAsLong())) {
             return this;
         }
         boolean valid = leases.heartbeat(beat.workerId(), beat.registration(), nanoTime.getAsLong());
@@ -187,7 +173,8 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
      * took it in before would give it up again if that takes longer than a lease.
      */
     private Behavior<DirectoryCommand> onRegister(DirectoryCommand.Register register) {
-        if (register.coordinatorUid() != uid || nonMembers.ignores(register.replyTo(), nanoTime.getAsLong())) {
+        if (register.coordinatorUid() != uid
+                || nonMembers.ignores(ActorRecipient.refOf(register.replyTo()), nanoTime.getAsLong())) {
             return this;
         }
         WorkerInfo worker = register.worker();
@@ -205,7 +192,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
                 leases.register(worker.withoutRoles(VersionDiscovery::isAnnouncement), nanoTime.getAsLong());
         deaths.seen(registered.workerId());
         timeout.heard(worker.workerId(), nanoTime.getAsLong());
-        connections.keepOpen(register.replyTo(), worker.transferHost(), worker.transferPort());
+        connections.keepOpen(ActorRecipient.refOf(register.replyTo()), worker.transferHost(), worker.transferPort());
         register.replyTo().tell(new LeaseReply.Registered(coordinator, registered.registration()));
         if (registered.registration() > lastRegistration) {
             lastRegistration = registered.registration();
@@ -332,15 +319,15 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         return deaths.gone(worker.workerId());
     }
 
-    private Workers all() {
-        return new Workers(version, leases.workers(), leases.leaving(), deaths.all(), stuck.all());
+    private Roster all() {
+        return new Roster(version, leases.workers(), leases.leaving(), deaths.all(), stuck.all());
     }
 
     private void publish() {
         version++;
-        Workers now = all();
+        Roster now = all();
         latest.set(now);
-        Consumer<ActorRef<Workers>> tell = subscriber -> subscriber.tell(now);
+        Consumer<ActorRef<Roster>> tell = subscriber -> subscriber.tell(now);
         subscribers.forEach(tell);
     }
 }

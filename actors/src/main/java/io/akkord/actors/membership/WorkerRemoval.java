@@ -15,6 +15,7 @@ import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.protocol.RemovalCommand;
 import io.akkord.core.liveness.AbsentNodes;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,10 +1,11 @@
 package io.akkord.actors.node;
 
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.CodePart;
+import io.akkord.execution.checkpoint.Bucket;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
-import io.akkord.persistence.checkpoint.Bucket;
-import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,7 @@ public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCod
     }
 
     @Override
-    public int take(CodeStore.Part part) throws IOException {
+    public int take(CodePart part) throws IOException {
         int next = gathered.take(part);
         if (next == CodeStore.WHOLE) {
             Path file = gathered.intact(part.hash())

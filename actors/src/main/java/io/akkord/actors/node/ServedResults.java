@@ -1,9 +1,9 @@
 package io.akkord.actors.node;
 
+import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.transfer.ResultSource;
 import io.akkord.execution.value.encoded.EncodedValue;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.util.List;
 import java.util.Optional;
 

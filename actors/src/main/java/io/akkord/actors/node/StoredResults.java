@@ -2,13 +2,13 @@ package io.akkord.actors.node;
 
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.PartColumn;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.ResultLocation;
 import io.akkord.execution.transfer.ResultSource;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedParts;
 import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.EncodedValue;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.checkpoint.ResultLocation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

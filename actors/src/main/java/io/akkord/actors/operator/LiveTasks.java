@@ -2,8 +2,6 @@ package io.akkord.actors.operator;
 
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
@@ -12,6 +10,8 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

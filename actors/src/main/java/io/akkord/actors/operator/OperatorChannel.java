@@ -3,10 +3,11 @@ package io.akkord.actors.operator;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,7 +18,7 @@ public interface OperatorChannel {
 
     /** Sends a supervisor a command that needs {@link ClusterFeature#OPERATOR_REQUESTS}. */
     <R extends ClientReply> R askGraph(
-            Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command);
+            Class<R> kind, GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command);
 
     /** Throws unless the cluster has the feature. */
     void require(ClusterFeature feature);

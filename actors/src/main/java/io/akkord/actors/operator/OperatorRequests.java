@@ -1,10 +1,7 @@
 package io.akkord.actors.operator;
 
-import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
@@ -14,6 +11,9 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -84,7 +84,7 @@ public final class OperatorRequests {
                 graph, asker -> new GraphCommand.SendSignal(id, name, value.types(), 1, digest, value.value(), asker));
     }
 
-    private GraphStatus change(GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
+    private GraphStatus change(GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {
         return channel.askGraph(ClientReply.Accepted.class, graph, command).status();
     }
 }

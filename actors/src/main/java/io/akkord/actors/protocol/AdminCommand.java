@@ -3,7 +3,7 @@ package io.akkord.actors.protocol;
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.akkord.actors.access.Pass;
+import io.akkord.core.access.Pass;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
+import io.akkord.core.protocol.Recipient;
 import java.io.IOException;
 
 /** References to actors as texts that every node understands. */
@@ -22,6 +23,23 @@ final class ActorRefModule extends SimpleModule {
     @SuppressWarnings({"rawtypes", "unchecked"}) // A class literal has no type arguments.
     ActorRefModule(ExtendedActorSystem system) {
         super("akkord-actor-refs");
+        addSerializer(new StdScalarSerializer<Recipient>(Recipient.class) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public void serialize(Recipient recipient, JsonGenerator out, SerializerProvider provider)
+                    throws IOException {
+                provider.defaultSerializeValue(ActorRecipient.refOf(recipient), out);
+            }
+        });
+        addDeserializer(Recipient.class, new StdScalarDeserializer<Recipient>(Recipient.class) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public Recipient deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                return ActorRecipient.of(context.readValue(in, ActorRef.class));
+            }
+        });
         addSerializer(new StdScalarSerializer<ActorRef>(ActorRef.class) {
             private static final long serialVersionUID = 1L;
 

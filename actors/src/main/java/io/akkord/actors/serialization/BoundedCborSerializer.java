@@ -44,6 +44,9 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     private static final int LARGEST = 1024 * 1024;
     private static final String PROTOCOL = "io.akkord.actors.protocol.";
 
+    /** The manifests of these messages begin with {@link #PROTOCOL} too, because all releases know them by that name. */
+    private static final String CORE_PROTOCOL = "io.akkord.core.protocol.";
+
     /** Begins the manifest of a message that is encoded with its attributes. */
     private static final String WITH_ATTRIBUTES = "+";
 
@@ -76,6 +79,7 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
                 .build();
         return CBORMapper.builder(factory)
                 .addModule(new ActorRefModule(system))
+                .addModule(new ProtocolModule())
                 .addModule(new ParameterNamesModule(JsonCreator.Mode.PROPERTIES))
                 .addModule(new Jdk8Module())
                 .addModule(new JavaTimeModule())
@@ -106,7 +110,7 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     public String manifest(Object message) {
         return message instanceof Replies.WithAttributes whole
                 ? WITH_ATTRIBUTES + manifest(whole.reply())
-                : message.getClass().getName();
+                : message.getClass().getName().replace(CORE_PROTOCOL, PROTOCOL);
     }
 
     @Override
@@ -148,7 +152,7 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     private Class<?> find(String manifest) {
         if (manifest.startsWith(PROTOCOL)) {
             try {
-                Class<?> type = Class.forName(manifest, false, getClass().getClassLoader());
+                Class<?> type = load(manifest);
                 if (type.isRecord() && SerializationExtension.get(system).serializerFor(type) == this) {
                     return type;
                 }
@@ -157,6 +161,15 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
             }
         }
         throw refusal("its class is " + manifest);
+    }
+
+    private Class<?> load(String manifest) throws ClassNotFoundException {
+        try {
+            return Class.forName(
+                    manifest.replace(PROTOCOL, CORE_PROTOCOL), false, getClass().getClassLoader());
+        } catch (ClassNotFoundException notInCore) {
+            return Class.forName(manifest, false, getClass().getClassLoader());
+        }
     }
 
     private static IllegalArgumentException refusal(String why) {

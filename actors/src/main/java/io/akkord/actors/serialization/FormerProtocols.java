@@ -4,9 +4,9 @@ import akka.actor.typed.Behavior;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.actors.compat.OldProtocolResponder;
 import io.akkord.actors.compat.WithoutAttributes;
-import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.Build;
+import io.akkord.core.protocol.GatewayCommand;
 
 /** Gives access to all that only the clients and nodes of older releases need. */
 public final class FormerProtocols {

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -59,6 +60,10 @@ public final class Replies implements Extension {
 
     public static <R> void send(ActorRef<R> asker, R reply) {
         asker.unsafeUpcast().tell(encodingFor(asker, reply));
+    }
+
+    public static <R> void send(Recipient<R> asker, R reply) {
+        send(ActorRecipient.refOf(asker), reply);
     }
 
     /** Returns what has to be sent to an asker for it to receive this reply. */

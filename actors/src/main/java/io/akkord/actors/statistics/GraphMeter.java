@@ -1,7 +1,6 @@
 package io.akkord.actors.statistics;
 
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.statistics.Statistics.AttemptEnd;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -12,6 +11,7 @@ import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.trace.Tracing;
 import java.util.ArrayList;

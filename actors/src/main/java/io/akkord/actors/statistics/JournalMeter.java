@@ -1,7 +1,7 @@
 package io.akkord.actors.statistics;
 
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.membership.AwakeClock;
+import io.akkord.execution.clock.AwakeClock;
 
 /** What one supervisor tells of its journal. */
 public final class JournalMeter {

@@ -3,18 +3,20 @@ package io.akkord.actors.supervisor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.UsageMeter;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +35,11 @@ final class CatalogueEntry {
     private final GraphScheduler scheduler;
     private final SpaceGauge space;
     private final ActorRef<CatalogueCommand> catalogue;
-    private final ActorRef<CatalogueReply> self;
-    private final ActorRef<CatalogueReply> nobody;
+    private final Recipient<CatalogueReply> self;
+    private final Recipient<CatalogueReply> nobody;
     private final DirectConnections lines;
     private final UsageMeter usage;
-    private final List<ActorRef<ClientReply>> waiting = new ArrayList<>();
+    private final List<Recipient<ClientReply>> waiting = new ArrayList<>();
     private boolean entered;
     private boolean woken;
     private int seconds;
@@ -54,10 +56,11 @@ final class CatalogueEntry {
         this.id = id;
         this.scheduler = scheduler;
         this.space = space;
-        this.nobody = context.getSystem().ignoreRef();
+        this.nobody = ActorRecipient.of(context.getSystem().ignoreRef());
         this.catalogue = environment.catalogue();
         this.lines = DirectConnections.get(context.getSystem());
-        this.self = context.messageAdapter(CatalogueReply.class, SupervisorMessage.CatalogueAnswered::new);
+        this.self = ActorRecipient.of(
+                context.messageAdapter(CatalogueReply.class, SupervisorMessage.CatalogueAnswered::new));
         this.usage = new UsageMeter(
                 id,
                 state,
@@ -72,7 +75,7 @@ final class CatalogueEntry {
     }
 
     /** Accepts the client's submission once the graph is entered. */
-    void accept(ActorRef<ClientReply> client) {
+    void accept(Recipient<ClientReply> client) {
         if (entered || id.isTransient() || scheduler.isEnded()) {
             tellAccepted(client);
             return;
@@ -89,7 +92,7 @@ final class CatalogueEntry {
         catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), self));
     }
 
-    private void tellAccepted(ActorRef<ClientReply> client) {
+    private void tellAccepted(Recipient<ClientReply> client) {
         lines.send(client, new ClientReply.Accepted(scheduler.status(id)));
     }
 

@@ -1,18 +1,18 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
 import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.SubmissionReply;
+import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.clock.AwakeClock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -122,7 +122,7 @@ final class ClientRequests {
         return !isAhead() || (space.isAtLeast(SpaceLevel.NO_WRITES) && !scheduler.isEnded());
     }
 
-    private void reply(ActorRef<ClientReply> client, ClientReply reply) {
+    private void reply(Recipient<ClientReply> client, ClientReply reply) {
         if (mayTell()) {
             lines.send(client, reply);
         } else if (space.isAtLeast(SpaceLevel.NO_WRITES)) {
@@ -285,7 +285,7 @@ final class ClientRequests {
     }
 
     /** If a request ends this life, the next one acknowledges it, once the catalogue has the graph. */
-    private void answerOrHandOver(Optional<String> refusal, ActorRef<ClientReply> client) {
+    private void answerOrHandOver(Optional<String> refusal, Recipient<ClientReply> client) {
         boolean handsOver = scheduler.interventions().handsOver();
         answer(SubmissionReply.of(refusal), client, () -> {
             if (handsOver) {
@@ -311,17 +311,17 @@ final class ClientRequests {
     }
 
     /** As it is now, once that is recorded. */
-    private void tellState(String task, ActorRef<ClientReply> client) {
+    private void tellState(String task, Recipient<ClientReply> client) {
         ClientReply state = new ClientReply.TaskStates(scheduler.progress().named(task));
         afterRecord(() -> lines.send(client, state));
     }
 
     /** Tells the refusal, or else that the journal holds what was asked for, once it does. */
-    void answer(Optional<String> refusal, ActorRef<ClientReply> client) {
+    void answer(Optional<String> refusal, Recipient<ClientReply> client) {
         answer(SubmissionReply.of(refusal), client, () -> accept(client));
     }
 
-    private void answer(SubmissionReply reception, ActorRef<ClientReply> client, Runnable accept) {
+    private void answer(SubmissionReply reception, Recipient<ClientReply> client, Runnable accept) {
         if (reception instanceof SubmissionReply.Refused refused) {
             reply(client, new ClientReply.Refused(refused.why(), refused.attributes()));
         } else if (reception instanceof SubmissionReply.Wanted wanted) {
@@ -331,7 +331,7 @@ final class ClientRequests {
         }
     }
 
-    private void accept(ActorRef<ClientReply> client) {
+    private void accept(Recipient<ClientReply> client) {
         lines.send(client, new ClientReply.Accepted(scheduler.status(id)));
     }
 

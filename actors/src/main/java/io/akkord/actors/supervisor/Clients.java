@@ -1,9 +1,9 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.Recipient;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,8 +16,8 @@ final class Clients {
     /** A client that has not repeated its question for this long is gone. */
     private static final long GONE_NANOS = 25_000_000_000L;
 
-    private final Map<ActorRef<ClientReply>, Long> watchers = new LinkedHashMap<>();
-    private final Map<String, Map<ActorRef<ClientReply>, Long>> waiting = new LinkedHashMap<>();
+    private final Map<Recipient<ClientReply>, Long> watchers = new LinkedHashMap<>();
+    private final Map<String, Map<Recipient<ClientReply>, Long>> waiting = new LinkedHashMap<>();
     private @Nullable GraphStatus lastPublished;
     private long lastSeen;
     private long lastAsked;
@@ -26,11 +26,11 @@ final class Clients {
         seen(nowNanos);
     }
 
-    void watch(ActorRef<ClientReply> client, long nowNanos) {
+    void watch(Recipient<ClientReply> client, long nowNanos) {
         watchers.put(client, nowNanos);
     }
 
-    void await(String key, ActorRef<ClientReply> client, long nowNanos) {
+    void await(String key, Recipient<ClientReply> client, long nowNanos) {
         waiting.computeIfAbsent(key, k -> new LinkedHashMap<>()).put(client, nowNanos);
     }
 
@@ -64,11 +64,11 @@ final class Clients {
     }
 
     /** Tries every waiting client again; {@code answer} says whether it was served. */
-    void retry(BiPredicate<String, ActorRef<ClientReply>> answer, long nowNanos) {
-        for (Iterator<Map.Entry<String, Map<ActorRef<ClientReply>, Long>>> each =
+    void retry(BiPredicate<String, Recipient<ClientReply>> answer, long nowNanos) {
+        for (Iterator<Map.Entry<String, Map<Recipient<ClientReply>, Long>>> each =
                         waiting.entrySet().iterator();
                 each.hasNext(); ) {
-            Map.Entry<String, Map<ActorRef<ClientReply>, Long>> entry = each.next();
+            Map.Entry<String, Map<Recipient<ClientReply>, Long>> entry = each.next();
             entry.getValue().values().removeIf(since -> nowNanos - since > GONE_NANOS);
             if (isServed(entry.getKey(), entry.getValue(), answer)) {
                 each.remove();
@@ -78,8 +78,8 @@ final class Clients {
 
     /** If one cannot be served, none who waits for the same key can. */
     private static boolean isServed(
-            String key, Map<ActorRef<ClientReply>, Long> clients, BiPredicate<String, ActorRef<ClientReply>> answer) {
-        for (ActorRef<ClientReply> client : clients.keySet()) {
+            String key, Map<Recipient<ClientReply>, Long> clients, BiPredicate<String, Recipient<ClientReply>> answer) {
+        for (Recipient<ClientReply> client : clients.keySet()) {
             if (!answer.test(key, client)) {
                 return false;
             }

@@ -6,8 +6,9 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.RunAhead;
 import io.akkord.core.supervisor.decision.Decision;
@@ -85,7 +86,7 @@ final class CommitGate {
 
     private static boolean isOfWork(GraphCommand command) {
         return command instanceof SupervisorMessage.Decide
-                || command instanceof SupervisorMessage.LocalFrame
+                || command instanceof LocalWorkerFrame
                 || command instanceof GraphCommand.WorkerFrame
                 || command instanceof SupervisorMessage.ErrandDone;
     }

@@ -1,7 +1,7 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
 import java.time.Duration;
 

@@ -6,13 +6,13 @@ import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.value.ValueCodec;
 import java.util.concurrent.TimeUnit;
 

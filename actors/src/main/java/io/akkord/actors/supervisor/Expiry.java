@@ -1,8 +1,8 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -5,10 +5,11 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.IndexEntry;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
 import io.akkord.core.name.Stragglers;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
@@ -74,7 +75,7 @@ final class GraphErasure {
     /** Takes what comes while it is under way; true if it is over, and the supervisor ends. */
     boolean take(GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
-            waiting.add(prune.replyTo());
+            waiting.add(ActorRecipient.refOf(prune.replyTo()));
         }
         if (command instanceof SupervisorMessage.Erased erased && erased.success()) {
             journal.forgetMark();

@@ -26,11 +26,12 @@ import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.JournalMeter;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.SnapshotRule;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.UnrecordableEvent;
@@ -219,7 +220,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             SupervisorShell live, GraphState state, GraphCommand.PruneGraph prune) {
         if (!live.isBegun()) {
             erasure.dropState();
-            erasure.tellGone(prune.replyTo());
+            erasure.tellGone(ActorRecipient.refOf(prune.replyTo()));
             return Effect().none();
         }
         if (!entry.isPruning() && GraphPruner.mayHaveBodies(id, state.view(), environment.settings())) {
@@ -228,7 +229,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         if (entry.isPruning() || !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
             IndexEntry.Step step = entry.prune(prune, state.view(), journal.head(), environment.pruner(), inline);
             if (step == IndexEntry.Step.GONE) {
-                erasure.tellGone(prune.replyTo());
+                erasure.tellGone(ActorRecipient.refOf(prune.replyTo()));
                 return end();
             }
             if (step != IndexEntry.Step.GO_ON) {

@@ -2,11 +2,11 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.LongList;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

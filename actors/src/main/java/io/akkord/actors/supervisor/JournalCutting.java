@@ -3,7 +3,7 @@ package io.akkord.actors.supervisor;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.event.GraphEvent;

@@ -6,8 +6,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.protocol.GatewayCommand.ToGraph;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.protocol.GatewayCommand.ToGraph;
+import io.akkord.core.protocol.GraphCommand;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

@@ -1,8 +1,8 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.ActorContext;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;

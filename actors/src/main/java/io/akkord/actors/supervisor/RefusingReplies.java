@@ -2,10 +2,10 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.serialization.Replies;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 
 /** Answers every client command with the same reply. */

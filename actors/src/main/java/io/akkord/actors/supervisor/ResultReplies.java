@@ -1,13 +1,13 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.schema.SchemaException;
@@ -40,7 +40,7 @@ final class ResultReplies {
     }
 
     /** Answers now if the task has ended; false if the client must wait. */
-    boolean answer(String key, ActorRef<ClientReply> client) {
+    boolean answer(String key, Recipient<ClientReply> client) {
         TaskResult result = scheduler.results().find(key);
         if (result instanceof TaskResult.Pending && !scheduler.isEnded()) {
             return false;
@@ -95,7 +95,7 @@ final class ResultReplies {
                 + (scheduler.isEnded() ? "" : NamedTask.NOT_YET));
     }
 
-    private void read(int task, long event, ActorRef<ClientReply> client) {
+    private void read(int task, long event, Recipient<ClientReply> client) {
         Optional<byte[]> recent = inline.recent(task, event);
         if (recent.isPresent()) {
             DirectConnections.get(context.getSystem()).send(client, new ClientReply.ResultInline(recent.get()));

@@ -13,8 +13,8 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.DataCentres;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.GraphCommand;
 
 /**
  * Supervisors that Akka Cluster Sharding spreads over the coordinators. Other nodes send through the shard region of a coordinator. They have

@@ -2,11 +2,11 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.errand.CheckpointOperations;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.persistence.checkpoint.StoreAwayException;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.checkpoint.StoreAwayException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.store.GraphHistories;
 import java.time.Duration;

@@ -1,11 +1,10 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.link.Payload;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 
 /** What a supervisor tells itself, or hears from its own node. */
 public sealed interface SupervisorMessage extends GraphCommand.Local {
@@ -30,22 +29,18 @@ public sealed interface SupervisorMessage extends GraphCommand.Local {
 
     record CatalogueAnswered(CatalogueReply reply) implements SupervisorMessage {}
 
-    /** A frame of a worker on this node. */
-    record LocalFrame(String workerId, long epoch, long registration, long number, Payload payload, long acknowledged)
-            implements SupervisorMessage {}
-
     /** Something that was done for the graph elsewhere has ended; what follows from it runs in the supervisor's thread. */
     record ErrandDone(Runnable then) implements SupervisorMessage {}
 
     /** An inline result was read for a client; empty values if it is not where it was recorded. */
-    record ResultRead(InlineResults.Values values, ActorRef<ClientReply> client) implements SupervisorMessage {}
+    record ResultRead(InlineResults.Values values, Recipient<ClientReply> client) implements SupervisorMessage {}
 
     /**
      * An inline result could not be read for a client.
      *
      * @param damaged whether it will never be readable; else the journal is away
      */
-    record ResultUnreadable(String message, boolean damaged, ActorRef<ClientReply> client)
+    record ResultUnreadable(String message, boolean damaged, Recipient<ClientReply> client)
             implements SupervisorMessage {}
 
     /** Inline results that a worker wants were read; possibly not all of them. */

@@ -3,9 +3,10 @@ package io.akkord.actors.supervisor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.errand.SupervisorPort;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.util.Optional;
 
 /** Adapts a supervisor to the port through which its requests to other graphs reach it. */
@@ -23,7 +24,7 @@ record SupervisorPortAdapter(ActorRef<GraphCommand> self, ActorSystem<?> system,
     }
 
     @Override
-    public void answer(Optional<String> refusal, ActorRef<ClientReply> client) {
+    public void answer(Optional<String> refusal, Recipient<ClientReply> client) {
         requests.answer(refusal, client);
     }
 }

@@ -7,25 +7,27 @@ import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.errand.ExternalRequests;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.link.Payload;
 import io.akkord.core.link.TickPace;
 import io.akkord.core.name.UserNames;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -187,7 +189,15 @@ final class SupervisorShell {
 
     /** Whoever has a journal to delete takes PruneGraph before this. */
     private boolean onOther(GraphCommand command) {
-        if (command instanceof GraphCommand.WorkerFrame frame) {
+        if (command instanceof LocalWorkerFrame frame) {
+            onFrame(
+                    frame.workerId(),
+                    frame.epoch(),
+                    frame.registration(),
+                    frame.number(),
+                    frame.payload(),
+                    frame.acknowledged());
+        } else if (command instanceof GraphCommand.WorkerFrame frame) {
             onFrame(
                     frame.workerId(),
                     frame.epoch(),
@@ -196,7 +206,7 @@ final class SupervisorShell {
                     new Payload.Piece(frame.body(), frame.more()),
                     frame.acknowledged());
         } else if (command instanceof GraphCommand.WakeGraph wake) {
-            entry.woken(wake.replyTo());
+            entry.woken(ActorRecipient.refOf(wake.replyTo()));
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         } else {
@@ -223,15 +233,7 @@ final class SupervisorShell {
     }
 
     private boolean onOwn(SupervisorMessage message) {
-        if (message instanceof SupervisorMessage.LocalFrame frame) {
-            onFrame(
-                    frame.workerId(),
-                    frame.epoch(),
-                    frame.registration(),
-                    frame.number(),
-                    frame.payload(),
-                    frame.acknowledged());
-        } else if (message instanceof SupervisorMessage.Tick) {
+        if (message instanceof SupervisorMessage.Tick) {
             onTick();
         } else if (message instanceof SupervisorMessage.WorkersChanged || message instanceof SupervisorMessage.Due) {
             askDecide();

@@ -11,15 +11,15 @@ import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.MemoryInlineResults;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.name.Stragglers;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.execution.checkpoint.TransientNotes;
 import io.akkord.persistence.chain.HighWaterMark;
-import io.akkord.persistence.checkpoint.TransientNotes;
 import java.util.List;
 
 /** The actor of one graph of durability none: the same decisions, recorded nowhere. */

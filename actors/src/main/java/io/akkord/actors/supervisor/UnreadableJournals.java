@@ -1,8 +1,8 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.store.ReadFailures;

@@ -3,9 +3,10 @@ package io.akkord.actors.supervisor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.membership.WorkerDirectory;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class WorkerChanges {
     private final Environment environment;
     private final GraphId id;
     private final GraphScheduler scheduler;
-    private @Nullable ActorRef<WorkerDirectory.Workers> listener;
+    private @Nullable ActorRef<Roster> listener;
     private long told = -1;
     private OptionalLong turn = OptionalLong.empty();
 
@@ -34,8 +35,7 @@ final class WorkerChanges {
     /** From now on each change is followed by a {@link SupervisorMessage.WorkersChanged}. */
     void listen() {
         if (listener == null) {
-            listener = context.messageAdapter(
-                    WorkerDirectory.Workers.class, workers -> new SupervisorMessage.WorkersChanged());
+            listener = context.messageAdapter(Roster.class, workers -> new SupervisorMessage.WorkersChanged());
             environment.directory().tell(new WorkerDirectory.Subscribe(listener));
         }
     }
@@ -52,13 +52,13 @@ final class WorkerChanges {
 
     /** Whether there is something to decide: a change, or a worker that wants to leave. */
     boolean isThereNews() {
-        WorkerDirectory.Workers now = environment.workers().get();
+        Roster now = environment.workers().get();
         return now.version() != told || !now.leaving().isEmpty();
     }
 
     /** Before each decision. */
     void tell() {
-        WorkerDirectory.Workers now = environment.workers().get();
+        Roster now = environment.workers().get();
         if (now.version() == told) {
             return;
         }

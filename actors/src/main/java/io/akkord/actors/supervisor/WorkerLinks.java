@@ -4,16 +4,17 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.connection.Route;
-import io.akkord.actors.link.LinkEnd;
-import io.akkord.actors.link.LocalSupervisorFrame;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.link.Payload;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.link.CborMessageCodec;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
+import io.akkord.core.link.Route;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalSupervisorFrame;
+import io.akkord.core.protocol.WorkerCommand;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +26,8 @@ import java.util.function.LongSupplier;
 final class WorkerLinks {
 
     private static final int WINDOW = 16;
-    private static final MessageCodec<ToWorker> OUT = new MessageCodec<>(ToWorker.class);
-    private static final MessageCodec<ToSupervisor> IN = new MessageCodec<>(ToSupervisor.class);
+    private static final CborMessageCodec<ToWorker> OUT = new CborMessageCodec<>(ToWorker.class);
+    private static final CborMessageCodec<ToSupervisor> IN = new CborMessageCodec<>(ToSupervisor.class);
 
     private record Link(int worker, WorkerInfo info, Route<WorkerCommand> route, LinkEnd<ToWorker, ToSupervisor> end) {}
 
@@ -70,14 +71,20 @@ final class WorkerLinks {
                     graph,
                     epoch.getAsLong(),
                     info.registration(),
-                    context.getSelf(),
+                    ActorRecipient.of(context.getSelf()),
                     number,
                     piece.more(),
                     piece.bytes(),
                     acknowledged);
         }
         return new LocalSupervisorFrame(
-                graph, epoch.getAsLong(), info.registration(), context.getSelf(), number, payload, acknowledged);
+                graph,
+                epoch.getAsLong(),
+                info.registration(),
+                ActorRecipient.of(context.getSelf()),
+                number,
+                payload,
+                acknowledged);
     }
 
     void close(int worker) {

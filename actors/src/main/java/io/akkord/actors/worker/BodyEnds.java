@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.message.DurationText;
@@ -12,6 +11,7 @@ import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.call.SuspendedException;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.code.CodeWatch;
 import io.akkord.execution.code.MissingProgramException;
 import io.akkord.execution.operation.OperationMissingException;

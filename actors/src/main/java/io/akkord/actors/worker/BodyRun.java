@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.TaskEnvironment;
@@ -13,6 +12,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.call.TracedBody;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultSnapshot;

@@ -1,7 +1,6 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
@@ -9,6 +8,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.WorkerAddress;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;

@@ -4,14 +4,15 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.connection.Route;
-import io.akkord.actors.link.LinkEnd;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.link.Payload;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.link.CborMessageCodec;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
+import io.akkord.core.link.Route;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.WorkerAddress;
+import io.akkord.core.protocol.WorkerCommand;
+import io.akkord.execution.clock.AwakeClock;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,7 @@ final class PeerLinks {
     /** A worker that accepts connections may be silent for so long before it is reported. */
     private static final long SLOW_NANOS = 30_000_000_000L;
 
-    private static final MessageCodec<ToPeer> CODEC = new MessageCodec<>(ToPeer.class);
+    private static final CborMessageCodec<ToPeer> CODEC = new CborMessageCodec<>(ToPeer.class);
 
     private record Link(long incarnation, Address address, Route<WorkerCommand> route, LinkEnd<ToPeer, ToPeer> end) {}
 
@@ -135,7 +136,14 @@ final class PeerLinks {
     private WorkerCommand frame(long peerIncarnation, long number, Payload payload, long acknowledged) {
         return payload instanceof Payload.Piece piece
                 ? new WorkerCommand.PeerFrame(
-                        workerId, incarnation, peerIncarnation, self, number, piece.more(), piece.bytes(), acknowledged)
+                        workerId,
+                        incarnation,
+                        peerIncarnation,
+                        ActorRecipient.of(self),
+                        number,
+                        piece.more(),
+                        piece.bytes(),
+                        acknowledged)
                 : new WorkerMessage.LocalPeerFrame(
                         workerId, incarnation, peerIncarnation, self, number, payload, acknowledged);
     }

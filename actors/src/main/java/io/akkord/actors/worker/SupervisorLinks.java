@@ -2,15 +2,16 @@ package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.connection.Route;
-import io.akkord.actors.link.LinkEnd;
-import io.akkord.actors.link.LocalSupervisorFrame;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.link.Payload;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.supervisor.SupervisorMessage;
+import io.akkord.actors.link.CborMessageCodec;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
+import io.akkord.core.link.Route;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalSupervisorFrame;
+import io.akkord.core.protocol.LocalWorkerFrame;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class SupervisorLinks {
 
     private static final int WINDOW = 8;
-    private static final MessageCodec<ToSupervisor> OUT = new MessageCodec<>(ToSupervisor.class);
-    private static final MessageCodec<ToWorker> IN = new MessageCodec<>(ToWorker.class);
+    private static final CborMessageCodec<ToSupervisor> OUT = new CborMessageCodec<>(ToSupervisor.class);
+    private static final CborMessageCodec<ToWorker> IN = new CborMessageCodec<>(ToWorker.class);
 
     private record Link(
             long epoch,
@@ -90,7 +91,7 @@ final class SupervisorLinks {
                 // The begin comes again. What is behind it may be a straggler of a graph that has ended here.
                 return;
             }
-            link = link(frame.epoch(), frame.registration(), frame.replyTo());
+            link = link(frame.epoch(), frame.registration(), ActorRecipient.refOf(frame.replyTo()));
             links.put(graph, link);
             epochs.put(graph, frame.epoch());
             leases.linked(graph, frame.registration());
@@ -112,12 +113,12 @@ final class SupervisorLinks {
         return link != null
                 && frame.epoch() == link.epoch()
                 && frame.registration() == link.registration()
-                && !frame.replyTo().equals(link.supervisor());
+                && !ActorRecipient.refOf(frame.replyTo()).equals(link.supervisor());
     }
 
     /** Tells a supervisor that it is not obeyed; if it was no straggler, it begins a later epoch. */
     private void refuse(LocalSupervisorFrame frame, long obeyed) {
-        Route<GraphCommand> route = lines.to(frame.replyTo());
+        Route<GraphCommand> route = lines.to(ActorRecipient.refOf(frame.replyTo()));
         GraphCommand refusal = new GraphCommand.WorkerFrame(
                 workerId, obeyed, frame.registration(), GraphCommand.WorkerFrame.OBEYS_ANOTHER, false, new byte[0], 0);
         leaving.accept(() -> route.send(refusal));
@@ -144,7 +145,7 @@ final class SupervisorLinks {
         return payload instanceof Payload.Piece piece
                 ? new GraphCommand.WorkerFrame(
                         workerId, epoch, registration, number, piece.more(), piece.bytes(), acknowledged)
-                : new SupervisorMessage.LocalFrame(workerId, epoch, registration, number, payload, acknowledged);
+                : new LocalWorkerFrame(workerId, epoch, registration, number, payload, acknowledged);
     }
 
     /** Links under a registration are void: their graphs wait for a new one, like those that have none. */

@@ -5,9 +5,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.akkord.actors.membership.AwakeClock;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 
 /**

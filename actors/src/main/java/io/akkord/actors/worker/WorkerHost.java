@@ -4,12 +4,10 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.fetch.StoreWaits;
 import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.TransferTally;
-import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.ServedResults;
-import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.statistics.ObservedWorker;
@@ -28,6 +26,11 @@ import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.call.ParkedBodies;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.checkpoint.StoreAwayException;
+import io.akkord.execution.checkpoint.StoreMarker;
+import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
@@ -41,9 +44,6 @@ import io.akkord.execution.task.UnreadableValueException;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.ValueCodec;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.checkpoint.StoreAwayException;
-import io.akkord.persistence.checkpoint.StoreMarker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -428,7 +428,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     }
 
     /** Lets a reference to the attached actor be used by callbacks of other threads. */
-    void attach(WorkerShell shell, ActorRef<io.akkord.actors.protocol.WorkerCommand> self) {
+    void attach(WorkerShell shell, ActorRef<io.akkord.core.protocol.WorkerCommand> self) {
         port.attach(shell, self);
     }
 }

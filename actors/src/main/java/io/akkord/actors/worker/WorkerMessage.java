@@ -1,8 +1,9 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.link.Payload;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.Payload;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.state.TaskRow;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ public sealed interface WorkerMessage extends WorkerCommand.Local {
                     frame.fromWorkerId(),
                     frame.fromIncarnation(),
                     frame.toIncarnation(),
-                    frame.replyTo(),
+                    ActorRecipient.refOf(frame.replyTo()),
                     frame.number(),
                     new Payload.Piece(frame.body(), frame.more()),
                     frame.acknowledged());

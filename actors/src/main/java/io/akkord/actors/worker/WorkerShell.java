@@ -1,7 +1,7 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.state.TaskRow;
 
 /** What the attached worker actor does for the dataflow. From any thread. */

@@ -15,15 +15,16 @@ import io.akkord.actors.node.EmptyIndex;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.core.access.Quota;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
 import io.akkord.persistence.catalogue.CatalogueState;
@@ -101,12 +102,12 @@ class CatalogueKeeperTest {
     }
 
     private CatalogueReply enter(String graph) {
-        catalogue.tell(new CatalogueCommand.EnterGraph(graph, client.ref()));
+        catalogue.tell(new CatalogueCommand.EnterGraph(graph, ActorRecipient.of(client.ref())));
         return client.receiveMessage(PATIENCE);
     }
 
     private CatalogueReply list() {
-        catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
+        catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
         return client.receiveMessage(PATIENCE);
     }
 
@@ -115,8 +116,8 @@ class CatalogueKeeperTest {
         assertThat(enter("a")).isEqualTo(new CatalogueReply.Entered("a"));
         assertThat(enter("b")).isEqualTo(new CatalogueReply.Entered("b"));
         assertThat(enter("a")).isEqualTo(new CatalogueReply.Entered("a"));
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()));
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()));
+        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
+        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of("b"), List.of("a")));
         assertThat(journal.persistedInStorage(ID)).hasSize(4);
         restart();
@@ -126,10 +127,10 @@ class CatalogueKeeperTest {
     @Test
     void anEndIsRecordedWithTheNextEntryOrWithinASecond() {
         enter("a");
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()));
+        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         assertThat(enter("a")).isEqualTo(new CatalogueReply.Entered("a"));
         assertThat(journal.persistedInStorage(ID)).hasSize(4);
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()));
+        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage(ID))
                 .hasSize(5));
         assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of(), List.of("a")));
@@ -139,8 +140,9 @@ class CatalogueKeeperTest {
     void theHistoryStaysAsSmallAsWhatItSays() {
         enter("stays");
         for (int i = 0; i < 1500; i++) {
-            catalogue.tell(new CatalogueCommand.EnterGraph("g" + i, kit.system().ignoreRef()));
-            catalogue.tell(new CatalogueCommand.LeaveGraph("g" + i, "COMPLETED", 1, client.ref()));
+            catalogue.tell(new CatalogueCommand.EnterGraph(
+                    "g" + i, ActorRecipient.of(kit.system().ignoreRef())));
+            catalogue.tell(new CatalogueCommand.LeaveGraph("g" + i, "COMPLETED", 1, ActorRecipient.of(client.ref())));
         }
         CatalogueReply before = list();
         client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage(ID))
@@ -154,13 +156,13 @@ class CatalogueKeeperTest {
     void aFailedWriteIsNotAcknowledgedAndTheCatalogueComesBack() {
         enter("a");
         journal.failNextPersisted(ID);
-        catalogue.tell(new CatalogueCommand.EnterGraph("lost", client.ref()));
+        catalogue.tell(new CatalogueCommand.EnterGraph("lost", ActorRecipient.of(client.ref())));
         client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> {
-            catalogue.tell(new CatalogueCommand.EnterGraph("b", client.ref()));
+            catalogue.tell(new CatalogueCommand.EnterGraph("b", ActorRecipient.of(client.ref())));
             return client.expectMessage(Duration.ofMillis(500), new CatalogueReply.Entered("b"));
         });
         TestProbe<CatalogueReply> other = kit.createTestProbe();
-        catalogue.tell(new CatalogueCommand.ListGraphs(other.ref()));
+        catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(other.ref())));
         assertThat(other.receiveMessage(PATIENCE)).isEqualTo(new CatalogueReply.Listing(List.of("a", "b"), List.of()));
     }
 
@@ -172,12 +174,12 @@ class CatalogueKeeperTest {
         catalogue = kit.spawn(CatalogueKeeper.create(
                 TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
         CatalogueReply reply = client.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
-            catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
+            catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
             return client.expectMessageClass(CatalogueReply.Unusable.class, Duration.ofMillis(50));
         });
         assertThat(((CatalogueReply.Unusable) reply).message()).contains("catalogue");
         client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> {
-            catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
+            catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
             return client.fishForMessage(
                     Duration.ofMillis(500),
                     each -> each instanceof CatalogueReply.Listing
@@ -198,7 +200,7 @@ class CatalogueKeeperTest {
                 .allSatisfy(reply -> assertThat(((CatalogueReply.Unusable) reply).message())
                         .contains("damaged at event 4")
                         .contains("repair"));
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()));
+        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         assertThat(list()).isInstanceOf(CatalogueReply.Unusable.class);
         assertThat(journal.persistedInStorage(ID)).hasSize(3);
         assertThat(HighWaterMark.ids(marks())).isEmpty();
@@ -244,7 +246,7 @@ class CatalogueKeeperTest {
 
     private CatalogueReply firstAnswer() {
         return client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> {
-            catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
+            catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
             return client.receiveMessage(Duration.ofMillis(500));
         });
     }
@@ -292,7 +294,8 @@ class CatalogueKeeperTest {
                     .mapToObj(number ->
                             new Request.Entry(number, Request.Phase.WAITING, Optional.of(Ask.of(Ask.Kind.READ, "v"))))
                     .toList();
-            catalogue.tell(new CatalogueCommand.ToArbiter(new Request("o", lease, version, 0, reads), asker.ref()));
+            catalogue.tell(new CatalogueCommand.ToArbiter(
+                    new Request("o", lease, version, 0, reads), ActorRecipient.of(asker.ref())));
             lease = asker.expectMessageClass(ClientReply.Coordinated.class, PATIENCE)
                     .reply()
                     .lease();
@@ -307,19 +310,21 @@ class CatalogueKeeperTest {
     @Test
     void everyMessageIsUnderstood() {
         List<CatalogueCommand> messages = new ArrayList<>(List.of(
-                new CatalogueCommand.EnterGraph("a", client.ref()),
+                new CatalogueCommand.EnterGraph("a", ActorRecipient.of(client.ref())),
                 new CatalogueCommand.GraphAwake("a"),
                 new CatalogueCommand.ToArbiter(
-                        new Request("o", 0, 0, 0, List.of()), kit.system().ignoreRef()),
+                        new Request("o", 0, 0, 0, List.of()),
+                        ActorRecipient.of(kit.system().ignoreRef())),
                 new CatalogueCommand.GraphAsleep("a"),
                 new CatalogueCommand.WakeLater("a", 1),
                 new CatalogueCommand.GraphGone("a"),
                 new CatalogueCommand.GraphStays("a"),
-                new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()),
-                new CatalogueCommand.AdmitGraph("a", "ada", Quota.NONE, client.ref()),
+                new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())),
+                new CatalogueCommand.AdmitGraph("a", "ada", Quota.NONE, ActorRecipient.of(client.ref())),
                 new CatalogueCommand.ReportUsage(
-                        new Usage("a", "ada", 0, true, new Usage.Slots(0, Share.NONE, 0, false)), client.ref()),
-                new CatalogueCommand.ListGraphs(client.ref())));
+                        new Usage("a", "ada", 0, true, new Usage.Slots(0, Share.NONE, 0, false)),
+                        ActorRecipient.of(client.ref())),
+                new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref()))));
         assertThat(RemoteMessages.records(CatalogueCommand.class)).hasSize(messages.size());
         Understanding.assertUnderstood(kit, catalogue, List.of(CatalogueCommand.class), messages, new Stranger());
         kit.stop(catalogue, PATIENCE);

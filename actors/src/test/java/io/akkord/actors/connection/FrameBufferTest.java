@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.execution.handshake.SecretHandshake;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +67,7 @@ class FrameBufferTest {
     }
 
     private WorkerCommand frame(int size) {
-        return new WorkerCommand.PeerFrame("w", 1, 1, actor.ref(), 1, false, new byte[size], 0);
+        return new WorkerCommand.PeerFrame("w", 1, 1, ActorRecipient.of(actor.ref()), 1, false, new byte[size], 0);
     }
 
     /** Gives a few bytes or many at a time. */

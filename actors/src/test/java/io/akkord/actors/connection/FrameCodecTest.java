@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import io.akkord.actors.protocol.DirectoryCommand;
+import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.execution.handshake.SecretHandshake;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class FrameCodecTest {
                     .encode(FrameCodec.bytes("path"), new DirectoryCommand.Leave("w"))
                     .array();
             assertThat(text(frame))
-                    .isEqualTo("\0\4path\0\060io.akkord.actors.protocol.DirectoryCommand$Leave"
+                    .isEqualTo("\0\4path\0\060io.akkord.core.protocol.DirectoryCommand$Leave"
                             + "\0\0\0\015\u00bfhworkerIdaw\u00ff");
         } finally {
             kit.shutdownTestKit();

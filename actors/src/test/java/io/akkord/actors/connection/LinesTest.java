@@ -7,7 +7,9 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.Route;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.transfer.TransferServer;
@@ -87,7 +89,8 @@ class LinesTest {
         }
 
         WorkerCommand frame(long number) {
-            return new WorkerCommand.PeerFrame("w", 1, 1, actor.ref(), number, false, new byte[] {(byte) number}, 0);
+            return new WorkerCommand.PeerFrame(
+                    "w", 1, 1, ActorRecipient.of(actor.ref()), number, false, new byte[] {(byte) number}, 0);
         }
 
         void stop() {

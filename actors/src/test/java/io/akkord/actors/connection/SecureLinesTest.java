@@ -1,6 +1,7 @@
 package io.akkord.actors.connection;
 
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.core.link.Route;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import java.nio.file.Path;

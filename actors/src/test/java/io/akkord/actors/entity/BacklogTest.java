@@ -11,9 +11,10 @@ import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.node.EmptyIndex;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,10 +56,11 @@ class BacklogTest {
                 AbandonedGraphs.thatGoOn(),
                 new EmptyIndex()));
         for (int i = 0; i < MANY; i++) {
-            catalogue.tell(new CatalogueCommand.LeaveGraph("never-entered", "COMPLETED", i, client.ref()));
+            catalogue.tell(
+                    new CatalogueCommand.LeaveGraph("never-entered", "COMPLETED", i, ActorRecipient.of(client.ref())));
         }
-        catalogue.tell(new CatalogueCommand.EnterGraph("last", client.ref()));
-        catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
+        catalogue.tell(new CatalogueCommand.EnterGraph("last", ActorRecipient.of(client.ref())));
+        catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
         assertThat(client.receiveSeveralMessages(2, Duration.ofSeconds(30)))
                 .isEqualTo(List.of(
                         new CatalogueReply.Entered("last"), new CatalogueReply.Listing(List.of("last"), List.of())));

@@ -2,9 +2,9 @@ package io.akkord.actors.errand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.actors.protocol.ClientReply;
 import io.akkord.api.Attributes;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.supervisor.decision.Instruction;
 import java.util.ArrayList;
 import java.util.List;

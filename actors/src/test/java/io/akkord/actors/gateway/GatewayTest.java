@@ -8,17 +8,19 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.SharedNode;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.coordination.Request;
-import io.akkord.execution.code.CodeStore;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.CodePart;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,19 +67,19 @@ class GatewayTest {
     }
 
     private CatalogueCommand.ListGraphs listing() {
-        gateway.tell(new GatewayCommand.ListAll(client.ref()));
+        gateway.tell(new GatewayCommand.ListAll(ActorRecipient.of(client.ref())));
         return catalogue.expectMessageClass(CatalogueCommand.ListGraphs.class, PATIENCE);
     }
 
     @Test
     void aNameThatNoGraphCanHaveIsRefusedAndEndsNothing() {
         for (String name : List.of("", "line\nbreak", "~", "x".repeat(200))) {
-            gateway.tell(new GatewayCommand.ToGraph(name, new GraphCommand.GetStatus(client.ref())));
+            gateway.tell(new GatewayCommand.ToGraph(name, new GraphCommand.GetStatus(ActorRecipient.of(client.ref()))));
             assertThat(client.expectMessageClass(ClientReply.Refused.class, PATIENCE)
                             .message())
                     .contains("the graph's id");
         }
-        gateway.tell(new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())));
+        gateway.tell(new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(ActorRecipient.of(client.ref()))));
         assertThat(client.expectMessageClass(ClientReply.Status.class, PATIENCE)
                         .status()
                         .id()
@@ -101,7 +103,7 @@ class GatewayTest {
     @Test
     void aGraphThatDoesNotAnswerIsListedAsSuch() {
         TestProbe<GatewayCommand> door = kit.createTestProbe();
-        ActorRef<Object> listing = kit.spawn(Listing.create(door.ref(), client.ref()));
+        ActorRef<Object> listing = kit.spawn(Listing.create(door.ref(), ActorRecipient.of(client.ref())));
         listing.tell(new CatalogueReply.Listing(List.of("silent"), List.of()));
 
         GraphStatus listed = client.expectMessageClass(ClientReply.Graphs.class, PATIENCE)
@@ -130,13 +132,13 @@ class GatewayTest {
 
     @Test
     void aListingThatIsNeverAnsweredEndsByItself() {
-        ActorRef<CatalogueReply> listing = listing().replyTo();
-        client.expectTerminated(listing, PATIENCE);
+        Recipient<CatalogueReply> listing = listing().replyTo();
+        client.expectTerminated(ActorRecipient.refOf(listing), PATIENCE);
     }
 
     @Test
     void theWishThatAWorkerLeavesGoesToTheDirectory() {
-        gateway.tell(new GatewayCommand.AskToLeave("host:1", client.ref()));
+        gateway.tell(new GatewayCommand.AskToLeave("host:1", ActorRecipient.of(client.ref())));
         DirectoryCommand.AskToLeave asked = directory.expectMessageClass(DirectoryCommand.AskToLeave.class, PATIENCE);
         assertThat(asked.node()).isEqualTo("host:1");
         assertThat(asked.replyTo()).isEqualTo(client.ref());
@@ -145,7 +147,7 @@ class GatewayTest {
     @Test
     void theOnlyCoordinatorIsNotToLeave() {
         String self = Addresses.of(NODE.node().system());
-        gateway.tell(new GatewayCommand.AskToLeave(self, client.ref()));
+        gateway.tell(new GatewayCommand.AskToLeave(self, ActorRecipient.of(client.ref())));
         assertThat(client.expectMessageClass(ClientReply.Refused.class, PATIENCE)
                         .message())
                 .contains(self, "only coordinator", "SIGTERM");
@@ -161,16 +163,18 @@ class GatewayTest {
                         .filter(type -> type != GatewayCommand.Signed.class)
                         .toList(),
                 List.of(
-                        new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
-                        new GatewayCommand.ListAll(client.ref()),
-                        new GatewayCommand.ListIds("", true, "", client.ref()),
-                        new GatewayCommand.DeleteGraph("absent", client.ref()),
-                        new GatewayCommand.PruneHistory("absent", client.ref()),
-                        new GatewayCommand.Coordinate(new Request("o", 0, 0, 0, List.of()), client.ref()),
-                        new GatewayCommand.OfferCode(List.of(), client.ref()),
-                        new GatewayCommand.StoreCode(new CodeStore.Part("", 1, 0, true, new byte[0]), client.ref()),
+                        new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(ActorRecipient.of(client.ref()))),
+                        new GatewayCommand.ListAll(ActorRecipient.of(client.ref())),
+                        new GatewayCommand.ListIds("", true, "", ActorRecipient.of(client.ref())),
+                        new GatewayCommand.DeleteGraph("absent", ActorRecipient.of(client.ref())),
+                        new GatewayCommand.PruneHistory("absent", ActorRecipient.of(client.ref())),
+                        new GatewayCommand.Coordinate(
+                                new Request("o", 0, 0, 0, List.of()), ActorRecipient.of(client.ref())),
+                        new GatewayCommand.OfferCode(List.of(), ActorRecipient.of(client.ref())),
+                        new GatewayCommand.StoreCode(
+                                new CodePart("", 1, 0, true, new byte[0]), ActorRecipient.of(client.ref())),
                         new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1),
-                        new GatewayCommand.AskToLeave("host:1", client.ref())),
+                        new GatewayCommand.AskToLeave("host:1", ActorRecipient.of(client.ref()))),
                 new Stranger());
     }
 }

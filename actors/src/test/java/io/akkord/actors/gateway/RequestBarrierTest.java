@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.entity.UncommittedEvents;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.persistence.chain.ChainPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class RequestBarrierTest {
     private static final GraphId SECOND = new GraphId("second");
 
     private final TestInbox<ClientReply> replies = TestInbox.create();
-    private final ActorRef<ClientReply> client = replies.getRef();
+    private final Recipient<ClientReply> client = ActorRecipient.of(replies.getRef());
     private final List<GraphId> askedToCommit = new ArrayList<>();
     private final List<GatewayCommand> passed = new ArrayList<>();
     private final UncommittedEvents uncommitted = new UncommittedEvents(graph -> {});

@@ -10,13 +10,15 @@ import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.Task;
-import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.store.GraphIndex;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -174,16 +176,16 @@ class GraphPrunerTest {
                         .contains("pruned"));
     }
 
-    private ClientReply askDuring(String step, String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {
+    private ClientReply askDuring(String step, String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
         Gate gate = new Gate(step);
         ActorTestKit kit = ActorTestKit.create(node.system());
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
         TestProbe<ClientReply> client = kit.createTestProbe();
         ActorRef<GraphCommand> actor = kit.spawn(Supervisors.behavior(
                 graph, TestEnvironments.of(node.system(), node.settings, catalogue.ref(), PATIENCE, gate.index)));
-        actor.tell(new GraphCommand.PruneGraph(catalogue.ref()));
+        actor.tell(new GraphCommand.PruneGraph(ActorRecipient.of(catalogue.ref())));
         Patience.get(gate.reached);
-        actor.tell(question.apply(client.ref()));
+        actor.tell(question.apply(ActorRecipient.of(client.ref())));
         gate.open.complete(null);
         catalogue.expectMessage(PATIENCE, new CatalogueCommand.GraphGone(graph));
         return client.receiveMessage(PATIENCE);

@@ -18,8 +18,7 @@ import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.AdminCommand;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Supervisors;
@@ -38,6 +37,8 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.name.RestingGraph;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
@@ -89,8 +90,8 @@ class RestingGraphsTest {
                 false,
                 7,
                 segment,
-                node.system().ignoreRef()));
-        supervisor.tell(new GraphCommand.WakeGraph(catalogue.ref()));
+                ActorRecipient.of(node.system().ignoreRef())));
+        supervisor.tell(new GraphCommand.WakeGraph(ActorRecipient.of(catalogue.ref())));
         catalogue.expectTerminated(supervisor, PATIENCE);
     }
 

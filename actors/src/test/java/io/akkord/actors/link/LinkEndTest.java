@@ -3,6 +3,8 @@ package io.akkord.actors.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
 import io.akkord.core.message.ToPeer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +17,7 @@ class LinkEndTest {
 
     private static final int LARGEST = 3 * 1024 * 1024;
     private static final int FRAME = 128 * 1024;
-    private static final MessageCodec<ToPeer> CODEC = new MessageCodec<>(ToPeer.class);
+    private static final CborMessageCodec<ToPeer> CODEC = new CborMessageCodec<>(ToPeer.class);
 
     private record Sent(long number, Payload payload, long acknowledged) {}
 

@@ -1,5 +1,7 @@
 package io.akkord.actors.link;
 
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
 import io.akkord.core.message.ToPeer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.SplittableRandom;
 final class LossyLink {
 
     private static final long TICK_NANOS = 100_000_000L;
-    private static final MessageCodec<ToPeer> CODEC = new MessageCodec<>(ToPeer.class);
+    private static final CborMessageCodec<ToPeer> CODEC = new CborMessageCodec<>(ToPeer.class);
 
     private record Frame(boolean toB, long number, Payload payload, long acknowledged) {}
 

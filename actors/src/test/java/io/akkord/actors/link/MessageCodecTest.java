@@ -24,8 +24,8 @@ class MessageCodecTest {
     /** A sealed type with a sample of each of its records. */
     private record Family<M>(Class<M> type, List<M> samples) {
 
-        MessageCodec<M> codec() {
-            return new MessageCodec<>(type);
+        CborMessageCodec<M> codec() {
+            return new CborMessageCodec<>(type);
         }
 
         M roundTrip(M message) {
@@ -56,7 +56,7 @@ class MessageCodecTest {
 
     @Test
     void emptyAndUnknownAndMissingTypesAreRefused() {
-        MessageCodec<ToPeer> codec = new MessageCodec<>(ToPeer.class);
+        CborMessageCodec<ToPeer> codec = new CborMessageCodec<>(ToPeer.class);
         for (byte[] bytes : List.of(
                 new byte[0], new byte[] {4, (byte) 0xa0}, new byte[] {-1, (byte) 0xa0}, new byte[] {0, (byte) 0xa0})) {
             assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(IllegalArgumentException.class);
@@ -65,7 +65,7 @@ class MessageCodecTest {
 
     @Test
     void aMessageBehindAMessageIsRefused() {
-        MessageCodec<ToPeer> codec = new MessageCodec<>(ToPeer.class);
+        CborMessageCodec<ToPeer> codec = new CborMessageCodec<>(ToPeer.class);
         byte[] one = codec.encode(LinkMessages.toPeer().get(0));
         byte[] more = Arrays.copyOf(one, 2 * one.length - 1);
         System.arraycopy(one, 1, more, one.length, one.length - 1);
@@ -112,7 +112,7 @@ class MessageCodecTest {
 
     @Test
     void aMessageWithHalfOfASurrogatePairIsStillSent() {
-        MessageCodec<ToSupervisor> codec = new MessageCodec<>(ToSupervisor.class);
+        CborMessageCodec<ToSupervisor> codec = new CborMessageCodec<>(ToSupervisor.class);
 
         assertThat(codec.decode(codec.encode(new ToSupervisor.Unreachable(List.of("cut \ud83d")))))
                 .isEqualTo(new ToSupervisor.Unreachable(List.of("cut \ufffd")));

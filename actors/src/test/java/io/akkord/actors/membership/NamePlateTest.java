@@ -13,9 +13,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.compat.OldProtocolResponder;
 import io.akkord.actors.node.Patience;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -91,11 +92,14 @@ class NamePlateTest {
                 OldProtocolResponder.create(VersionAnnouncement.own(second)), Addresses.GATEWAY, Props.empty());
         ActorRef<GatewayCommand> door = akka.actor.typed.ActorRefResolver.get(first)
                 .resolveActorRef(Addresses.path(second.address(), Addresses.GATEWAY));
-        ClientReply listed = Patience.get(
-                AskPattern.ask(door, GatewayCommand.ListAll::new, Duration.ofSeconds(30), first.scheduler()));
+        ClientReply listed = Patience.get(AskPattern.ask(
+                door,
+                (ActorRef<ClientReply> asker) -> new GatewayCommand.ListAll(ActorRecipient.of(asker)),
+                Duration.ofSeconds(30),
+                first.scheduler()));
         ClientReply status = Patience.get(AskPattern.<GatewayCommand, ClientReply>ask(
                 door,
-                client -> new GatewayCommand.ToGraph("g", new GraphCommand.GetStatus(client)),
+                client -> new GatewayCommand.ToGraph("g", new GraphCommand.GetStatus(ActorRecipient.of(client))),
                 Duration.ofSeconds(30),
                 first.scheduler()));
         assertThat(listed).isEqualTo(status).isInstanceOfSatisfying(ClientReply.Refused.class, refused -> assertThat(

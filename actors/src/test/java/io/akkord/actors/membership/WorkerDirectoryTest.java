@@ -9,14 +9,16 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.cluster.UniqueAddress;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.LeaseReply;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.LeaseReply;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
 import java.io.IOException;
@@ -51,7 +53,7 @@ class WorkerDirectoryTest {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000_000L);
     private ActorRef<DirectoryCommand> directory;
     private TestProbe<LeaseReply> worker;
-    private TestProbe<WorkerDirectory.Workers> supervisor;
+    private TestProbe<Roster> supervisor;
     private final LatestWorkers latest = new LatestWorkers();
     private volatile boolean isMember = true;
 
@@ -105,26 +107,26 @@ class WorkerDirectoryTest {
     }
 
     private long register(String id, long incarnation) {
-        directory.tell(new DirectoryCommand.Register(info(id, incarnation), UID, worker.ref()));
+        directory.tell(new DirectoryCommand.Register(info(id, incarnation), UID, ActorRecipient.of(worker.ref())));
         LeaseReply.Registered registered = worker.expectMessageClass(LeaseReply.Registered.class);
         assertThat(registered.coordinator()).isEqualTo(COORDINATOR);
         return registered.registration();
     }
 
     private LeaseReply beat(String id, long registration) {
-        directory.tell(new DirectoryCommand.Heartbeat(id, registration, 77, worker.ref()));
+        directory.tell(new DirectoryCommand.Heartbeat(id, registration, 77, ActorRecipient.of(worker.ref())));
         return worker.receiveMessage();
     }
 
     private List<String> workers() {
-        TestProbe<WorkerDirectory.Workers> once = kit.createTestProbe();
+        TestProbe<Roster> once = kit.createTestProbe();
         directory.tell(new WorkerDirectory.Subscribe(once.ref()));
         List<String> ids = ids(once.receiveMessage());
         directory.tell(new WorkerDirectory.Unsubscribe(once.ref()));
         return ids;
     }
 
-    private static List<String> ids(WorkerDirectory.Workers workers) {
+    private static List<String> ids(Roster workers) {
         return workers.workers().stream().map(WorkerInfo::workerId).toList();
     }
 
@@ -134,17 +136,17 @@ class WorkerDirectoryTest {
     }
 
     private List<WorkerDeath> deaths() {
-        TestProbe<WorkerDirectory.Workers> once = kit.createTestProbe();
+        TestProbe<Roster> once = kit.createTestProbe();
         directory.tell(new WorkerDirectory.Subscribe(once.ref()));
         List<WorkerDeath> deaths = once.receiveMessage().deaths();
         directory.tell(new WorkerDirectory.Unsubscribe(once.ref()));
         return deaths;
     }
 
-    private WorkerDirectory.Workers everything() {
-        TestProbe<WorkerDirectory.Workers> once = kit.createTestProbe();
+    private Roster everything() {
+        TestProbe<Roster> once = kit.createTestProbe();
         directory.tell(new WorkerDirectory.Subscribe(once.ref()));
-        WorkerDirectory.Workers all = once.receiveMessage();
+        Roster all = once.receiveMessage();
         assertThat(latest.get()).isEqualTo(all);
         directory.tell(new WorkerDirectory.Unsubscribe(once.ref()));
         return all;
@@ -170,8 +172,8 @@ class WorkerDirectoryTest {
         isMember = false;
         long registration = register("w-1", 1);
         nanos.addAndGet(NonMembers.GRACE.plus(TICK).toNanos());
-        directory.tell(new DirectoryCommand.Heartbeat("w-1", registration, 77, worker.ref()));
-        directory.tell(new DirectoryCommand.Register(info("w-1", 1), UID, worker.ref()));
+        directory.tell(new DirectoryCommand.Heartbeat("w-1", registration, 77, ActorRecipient.of(worker.ref())));
+        directory.tell(new DirectoryCommand.Register(info("w-1", 1), UID, ActorRecipient.of(worker.ref())));
         assertThat(workers()).containsExactly("w-1");
         worker.expectNoMessage(Duration.ZERO);
         isMember = true;
@@ -191,18 +193,18 @@ class WorkerDirectoryTest {
     void aWorkerThatIsToLeaveIsToldWithEachHeartbeat() {
         TestProbe<ClientReply> client = kit.createTestProbe();
         long registration = register("w-1", 1);
-        directory.tell(new DirectoryCommand.AskToLeave("elsewhere:1", client.ref()));
+        directory.tell(new DirectoryCommand.AskToLeave("elsewhere:1", ActorRecipient.of(client.ref())));
         assertThat(client.receiveMessage())
                 .isEqualTo(new ClientReply.NodeUnknown(List.of(info("w-1", 1).node())));
         assertThat(beat("w-1", registration)).isInstanceOf(LeaseReply.Alive.class);
-        directory.tell(new DirectoryCommand.AskToLeave(info("w-1", 1).node(), client.ref()));
+        directory.tell(new DirectoryCommand.AskToLeave(info("w-1", 1).node(), ActorRecipient.of(client.ref())));
         assertThat(client.receiveMessage()).isInstanceOf(ClientReply.NodeLeaves.class);
         for (int i = 0; i < 2; i++) {
             assertThat(beat("w-1", registration)).isInstanceOf(LeaseReply.Alive.class);
             assertThat(worker.receiveMessage()).isInstanceOf(LeaseReply.Leave.class);
         }
         directory.tell(new DirectoryCommand.Leave("w-1"));
-        directory.tell(new DirectoryCommand.AskToLeave("w-1", client.ref()));
+        directory.tell(new DirectoryCommand.AskToLeave("w-1", ActorRecipient.of(client.ref())));
         assertThat(client.receiveMessage()).isEqualTo(new ClientReply.NodeUnknown(List.of()));
     }
 
@@ -239,7 +241,7 @@ class WorkerDirectoryTest {
         directory.tell(new WorkerDirectory.Subscribe(supervisor.ref()));
         assertThat(ids(supervisor.receiveMessage())).containsExactly("w-1");
         long registration = register("w-2", 1);
-        WorkerDirectory.Workers both = supervisor.receiveMessage();
+        Roster both = supervisor.receiveMessage();
         assertThat(ids(both)).containsExactly("w-1", "w-2");
         assertThat(both.workers().get(1).registration()).isEqualTo(registration);
         directory.tell(new DirectoryCommand.Leave("w-1"));
@@ -295,7 +297,7 @@ class WorkerDirectoryTest {
 
     @Test
     void aWorkerOfAnEarlierClusterIsNotTakenInUntilItHasJoinedThisOne() {
-        directory.tell(new DirectoryCommand.Register(info("w-1", 1), UID - 1, worker.ref()));
+        directory.tell(new DirectoryCommand.Register(info("w-1", 1), UID - 1, ActorRecipient.of(worker.ref())));
         assertThat(workers()).isEmpty();
         register("w-1", 2);
         assertThat(workers()).containsExactly("w-1");
@@ -330,15 +332,17 @@ class WorkerDirectoryTest {
                 directory,
                 List.of(DirectoryCommand.class, WorkerDirectory.Subscribe.class, WorkerDirectory.Unsubscribe.class),
                 List.of(
-                        new DirectoryCommand.Register(info("w-1", 1), UID, worker.ref()),
-                        new DirectoryCommand.Heartbeat("w-1", 1, 77, worker.ref()),
+                        new DirectoryCommand.Register(info("w-1", 1), UID, ActorRecipient.of(worker.ref())),
+                        new DirectoryCommand.Heartbeat("w-1", 1, 77, ActorRecipient.of(worker.ref())),
                         new WorkerDirectory.Subscribe(supervisor.ref()),
                         new DirectoryCommand.Announce("w-1", 1),
                         new DirectoryCommand.Leave("w-1"),
                         new DirectoryCommand.FoundDead(List.of()),
                         new DirectoryCommand.Stuck("w-1", 1, List.of()),
                         new DirectoryCommand.AskToLeave(
-                                "w-1", kit.<ClientReply>createTestProbe().ref()),
+                                "w-1",
+                                ActorRecipient.of(
+                                        kit.<ClientReply>createTestProbe().ref())),
                         new WorkerDirectory.Unsubscribe(supervisor.ref())),
                 new Stranger());
     }

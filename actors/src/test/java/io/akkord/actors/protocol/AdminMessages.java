@@ -13,6 +13,7 @@ import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
+import io.akkord.core.protocol.ClientReply;
 import io.akkord.persistence.store.StoredName;
 import java.util.List;
 import java.util.Map;

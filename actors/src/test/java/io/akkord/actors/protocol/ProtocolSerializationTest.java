@@ -8,9 +8,15 @@ import akka.actor.typed.ActorRef;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.SupervisorMessage;
+import io.akkord.core.access.Pass;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.Recipient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -212,8 +218,8 @@ class ProtocolSerializationTest {
                 "javax.swing.JFrame",
                 "io.akkord.actors.supervisor.SupervisorMessage$Expire",
                 "io.akkord.actors.protocol.Nothing",
-                "io.akkord.actors.protocol.GraphCommand$Local",
-                "io.akkord.actors.protocol.GraphCommand[]",
+                "io.akkord.core.protocol.GraphCommand$Local",
+                "io.akkord.core.protocol.GraphCommand[]",
                 "")) {
             assertThatThrownBy(() -> read(bytes, manifest)).as(manifest).isInstanceOf(Exception.class);
         }
@@ -231,8 +237,8 @@ class ProtocolSerializationTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static ActorRef<ClientReply> client() {
-        return (ActorRef<ClientReply>) ref("client");
+    private static Recipient<ClientReply> client() {
+        return (Recipient<ClientReply>) ref("client");
     }
 
     @Test

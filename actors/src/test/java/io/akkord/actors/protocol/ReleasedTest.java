@@ -6,8 +6,8 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRefResolver;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.link.LinkMessages;
-import io.akkord.actors.link.MessageCodec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -34,9 +34,9 @@ class ReleasedTest {
     void messagesHaveTheirBytes() throws IOException {
         List<String> released = Files.readAllLines(FILE);
         List<String> present = new ArrayList<>();
-        present.addAll(lines(LinkMessages.toWorker(), new MessageCodec<>(ToWorker.class)::encode));
-        present.addAll(lines(LinkMessages.toSupervisor(), new MessageCodec<>(ToSupervisor.class)::encode));
-        present.addAll(lines(LinkMessages.toPeer(), new MessageCodec<>(ToPeer.class)::encode));
+        present.addAll(lines(LinkMessages.toWorker(), new CborMessageCodec<>(ToWorker.class)::encode));
+        present.addAll(lines(LinkMessages.toSupervisor(), new CborMessageCodec<>(ToSupervisor.class)::encode));
+        present.addAll(lines(LinkMessages.toPeer(), new CborMessageCodec<>(ToPeer.class)::encode));
         present.addAll(ofActors());
         assertThat(present)
                 .as(
@@ -69,7 +69,8 @@ class ReleasedTest {
 
     private static <M> List<String> lines(List<M> samples, Function<M, byte[]> codec) {
         return samples.stream()
-                .map(each -> each.getClass().getName() + " " + HexFormat.of().formatHex(codec.apply(each)))
+                .map(each -> each.getClass().getName().replace(".core.protocol.", ".actors.protocol.") + " "
+                        + HexFormat.of().formatHex(codec.apply(each)))
                 .toList();
     }
 }

@@ -1,12 +1,13 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.access.Pass;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.core.access.Pass;
 import io.akkord.core.access.Quota;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
@@ -17,9 +18,18 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Failure;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.CodePart;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
-import io.akkord.execution.code.CodeStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,32 +99,32 @@ public final class RemoteMessages {
     /** Samples of all protocols; {@code refs} gives the references that they carry. */
     public static List<Object> samples(Function<String, ActorRef<?>> refs) {
         List<Object> all = new ArrayList<>();
-        all.addAll(graphCommands(ref(refs, "client"), ref(refs, "catalogue")));
+        all.addAll(graphCommands(recipient(refs, "client"), recipient(refs, "catalogue")));
         all.addAll(clientReplies());
         all.addAll(workerCommands(refs));
-        all.addAll(directoryCommands(ref(refs, "lease"), ref(refs, "client")));
+        all.addAll(directoryCommands(recipient(refs, "lease"), recipient(refs, "client")));
         all.addAll(List.of(
                 new LeaseReply.Registered("host:1", Long.MAX_VALUE),
                 new LeaseReply.Alive("host:1", 77, -5, 3_000_000_000L),
                 new LeaseReply.Leave("host:1"),
                 new LeaseReply.Expired("host:1")));
         all.add(new RemovalCommand.Missed("host:1", List.of("host:2#-7")));
-        all.addAll(catalogueCommands(ref(refs, "supervisor")));
+        all.addAll(catalogueCommands(recipient(refs, "supervisor")));
         all.addAll(List.of(
                 new CatalogueReply.Entered("g-1"),
                 new CatalogueReply.Unusable("damaged at event 2"),
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
-        all.add(new GatewayCommand.ListAll(ref(refs, "client")));
-        all.add(new GatewayCommand.DeleteGraph("report", ref(refs, "client")));
-        all.add(new GatewayCommand.PruneHistory("order:7", ref(refs, "client")));
-        all.add(new GatewayCommand.Coordinate(request(), ref(refs, "client")));
-        all.add(new CatalogueCommand.ToArbiter(request(), ref(refs, "client")));
-        all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));
-        all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), ref(refs, "client")));
-        all.add(new GatewayCommand.StoreCode(new CodeStore.Part("ab", -7, 2, true, bytes(9)), ref(refs, "client")));
+        all.add(new GatewayCommand.ListAll(recipient(refs, "client")));
+        all.add(new GatewayCommand.DeleteGraph("report", recipient(refs, "client")));
+        all.add(new GatewayCommand.PruneHistory("order:7", recipient(refs, "client")));
+        all.add(new GatewayCommand.Coordinate(request(), recipient(refs, "client")));
+        all.add(new CatalogueCommand.ToArbiter(request(), recipient(refs, "client")));
+        all.add(new GatewayCommand.ListIds("report-", true, "report-7", recipient(refs, "client")));
+        all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), recipient(refs, "client")));
+        all.add(new GatewayCommand.StoreCode(new CodePart("ab", -7, 2, true, bytes(9)), recipient(refs, "client")));
         all.add(new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1));
-        all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
-        graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
+        all.add(new GatewayCommand.AskToLeave("host:1", recipient(refs, "client")));
+        graphCommands(recipient(refs, "client"), recipient(refs, "catalogue"))
                 .forEach(command -> all.add(new GatewayCommand.ToGraph("g-1", command)));
         all.addAll(ofRights(refs));
         all.addAll(AdminMessages.samples(ref(refs, "operator")));
@@ -128,11 +138,12 @@ public final class RemoteMessages {
                 new GatewayCommand.Signed(
                         pass,
                         new GatewayCommand.ToGraph(
-                                "g-1", new GraphCommand.SubmitPart(0, 1, bytes(9), ref(refs, "client")))),
+                                "g-1", new GraphCommand.SubmitPart(0, 1, bytes(9), recipient(refs, "client")))),
                 new AdminCommand.Signed(pass, new AdminCommand.GetNodes(ref(refs, "operator"))),
                 new AdminReply.Refused("ada may not"),
-                new CatalogueCommand.AdmitGraph("g-1", "ada", new Quota(8, 20, 1L << 33), ref(refs, "supervisor")),
-                new CatalogueCommand.ReportUsage(usage, ref(refs, "supervisor")),
+                new CatalogueCommand.AdmitGraph(
+                        "g-1", "ada", new Quota(8, 20, 1L << 33), recipient(refs, "supervisor")),
+                new CatalogueCommand.ReportUsage(usage, recipient(refs, "supervisor")),
                 new CatalogueReply.Admission(Optional.of("too many")),
                 new CatalogueReply.Granted(new Share(6, 4)));
     }
@@ -143,7 +154,8 @@ public final class RemoteMessages {
     }
 
     /** What supervisors understand. */
-    public static List<GraphCommand> graphCommands(ActorRef<ClientReply> client, ActorRef<CatalogueCommand> catalogue) {
+    public static List<GraphCommand> graphCommands(
+            Recipient<ClientReply> client, Recipient<CatalogueCommand> catalogue) {
         return List.of(
                 new GraphCommand.WorkerFrame("w-1", 1, 77, 3, true, bytes(99), 2),
                 new GraphCommand.SubmitPart(0, 1, bytes(300), client),
@@ -266,11 +278,12 @@ public final class RemoteMessages {
 
     private static List<WorkerCommand> workerCommands(Function<String, ActorRef<?>> refs) {
         return List.of(
-                new WorkerCommand.SupervisorFrame("g-1", 2, 77, ref(refs, "supervisor"), 1, false, bytes(99), 5),
-                new WorkerCommand.PeerFrame("w-2", 6, 5, ref(refs, "peer"), 1, true, bytes(99), 5));
+                new WorkerCommand.SupervisorFrame("g-1", 2, 77, recipient(refs, "supervisor"), 1, false, bytes(99), 5),
+                new WorkerCommand.PeerFrame("w-2", 6, 5, recipient(refs, "peer"), 1, true, bytes(99), 5));
     }
 
-    private static List<DirectoryCommand> directoryCommands(ActorRef<LeaseReply> lease, ActorRef<ClientReply> client) {
+    private static List<DirectoryCommand> directoryCommands(
+            Recipient<LeaseReply> lease, Recipient<ClientReply> client) {
         return List.of(
                 new DirectoryCommand.Register(worker("w-1"), 5, lease),
                 new DirectoryCommand.Heartbeat("w-1", 77, -5, lease),
@@ -287,7 +300,7 @@ public final class RemoteMessages {
                         }))));
     }
 
-    private static List<CatalogueCommand> catalogueCommands(ActorRef<CatalogueReply> supervisor) {
+    private static List<CatalogueCommand> catalogueCommands(Recipient<CatalogueReply> supervisor) {
         return List.of(
                 new CatalogueCommand.EnterGraph("g-1", supervisor),
                 new CatalogueCommand.LeaveGraph("g-1", "COMPLETED", 1, supervisor),
@@ -302,5 +315,9 @@ public final class RemoteMessages {
     private static Request request() {
         return new Request(
                 "w-1", 7, 3, -5, List.of(new Request.Entry(2, Request.Phase.WAITING, Optional.of(Ask.lock("x")))));
+    }
+
+    private static <T> Recipient<T> recipient(Function<String, ActorRef<?>> refs, String name) {
+        return ActorRecipient.of(ref(refs, name));
     }
 }

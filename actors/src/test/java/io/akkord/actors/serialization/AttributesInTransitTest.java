@@ -7,9 +7,7 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -19,6 +17,8 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.name.RestingGraph;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.index.IndexCodec;
@@ -61,11 +61,16 @@ class AttributesInTransitTest {
             ActorRef<GraphCommand> supervisor = ActorRefResolver.get(client).resolveActorRef(node.address() + "/user");
 
             assertThat(Replies.<ClientReply>ask(
-                            client, self -> supervisor.tell(new GraphCommand.GetStatus(self)), PATIENCE))
+                            client,
+                            self -> supervisor.tell(new GraphCommand.GetStatus(ActorRecipient.of(self))),
+                            PATIENCE))
                     .succeedsWithin(PATIENCE)
                     .isEqualTo(new ClientReply.Status(STATUS));
             assertThat(AskPattern.<GraphCommand, ClientReply>ask(
-                            supervisor, GraphCommand.GetStatus::new, PATIENCE, client.scheduler()))
+                            supervisor,
+                            asker -> new GraphCommand.GetStatus(ActorRecipient.of(asker)),
+                            PATIENCE,
+                            client.scheduler()))
                     .succeedsWithin(PATIENCE)
                     .isEqualTo(new ClientReply.Status(STATUS.withAttributes(PAUSED)));
         } finally {
@@ -78,7 +83,7 @@ class AttributesInTransitTest {
     void aWorkerGetsAllAttributesOfASubmission() {
         ProgramCode program =
                 new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7)).reading(ClusterVersion.NEWEST);
-        MessageCodec<ToWorker> codec = new MessageCodec<>(ToWorker.class);
+        CborMessageCodec<ToWorker> codec = new CborMessageCodec<>(ToWorker.class);
 
         ToWorker read = codec.decode(
                 codec.encode(new ToWorker.DefineOperations(0, List.of(OperationSpec.GATHERING.withProgram(program)))));

@@ -2,7 +2,7 @@ package io.akkord.actors.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.actors.link.MessageCodec;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Parts;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** The encoded bytes of an exchange that the scheduler runs on workers which complete every task at once. */
 class ExchangeSizeTest {
-    private static final MessageCodec<ToWorker> MESSAGES = new MessageCodec<>(ToWorker.class);
+    private static final CborMessageCodec<ToWorker> MESSAGES = new CborMessageCodec<>(ToWorker.class);
     private static final List<WorkerInfo> WORKERS = IntStream.range(0, 8)
             .mapToObj(each ->
                     new WorkerInfo("w" + each, each + 1, 1, "node", Set.of(), 4, Map.of(), 0, "path", "host", 1))

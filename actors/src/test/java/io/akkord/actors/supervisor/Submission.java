@@ -1,12 +1,12 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
@@ -23,11 +23,11 @@ record Submission(List<byte[]> parts, long digest) {
         return new Submission(SegmentCodec.parts(bytes, 128 * 1024), SegmentCodec.digest(bytes));
     }
 
-    GraphCommand part(int index, ActorRef<ClientReply> client) {
+    GraphCommand part(int index, Recipient<ClientReply> client) {
         return new GraphCommand.SubmitPart(0, index, parts.get(index), client);
     }
 
-    GraphCommand closing(boolean open, ActorRef<ClientReply> client) {
+    GraphCommand closing(boolean open, Recipient<ClientReply> client) {
         return new GraphCommand.SubmitGraph(
                 parts.size(), digest, GraphOptions.DEFAULT, open, 0, parts.get(parts.size() - 1), client);
     }

@@ -11,27 +11,29 @@ import akka.actor.typed.Behavior;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
-import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
+import io.akkord.core.link.Payload;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
@@ -136,10 +138,10 @@ class SupervisorLifeTest {
 
     private void submit(ActorRef<GraphCommand> supervisor, Submission graph, boolean open) {
         for (int i = 0; i < graph.parts().size(); i++) {
-            supervisor.tell(graph.part(i, client.ref()));
+            supervisor.tell(graph.part(i, ActorRecipient.of(client.ref())));
             assertThat(answer(ClientReply.PartTaken.class).next()).isEqualTo(i + 1);
         }
-        supervisor.tell(graph.closing(open, client.ref()));
+        supervisor.tell(graph.closing(open, ActorRecipient.of(client.ref())));
     }
 
     private void enter() {
@@ -152,7 +154,7 @@ class SupervisorLifeTest {
     }
 
     private GraphStatus status(ActorRef<GraphCommand> supervisor) {
-        supervisor.tell(new GraphCommand.GetStatus(client.ref()));
+        supervisor.tell(new GraphCommand.GetStatus(ActorRecipient.of(client.ref())));
         return answer(ClientReply.Status.class).status();
     }
 
@@ -194,18 +196,18 @@ class SupervisorLifeTest {
         Submission graph = Submission.of(outputs);
         assertThat(graph.parts()).hasSize(3);
         ActorRef<GraphCommand> first = supervisor("in-parts", LONG, SHORT);
-        first.tell(graph.part(0, client.ref()));
+        first.tell(graph.part(0, ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.PartTaken.class).next()).isEqualTo(1);
         awaitEnd(first);
 
         ActorRef<GraphCommand> second = supervisor("in-parts", LONG, LONG);
-        second.tell(graph.part(2, client.ref()));
+        second.tell(graph.part(2, ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.PartTaken.class).next()).as("wanted next").isEqualTo(1);
-        second.tell(graph.part(1, client.ref()));
-        second.tell(graph.part(2, client.ref()));
+        second.tell(graph.part(1, ActorRecipient.of(client.ref())));
+        second.tell(graph.part(2, ActorRecipient.of(client.ref())));
         answer(ClientReply.PartTaken.class);
         assertThat(answer(ClientReply.PartTaken.class).next()).isEqualTo(3);
-        second.tell(graph.closing(false, client.ref()));
+        second.tell(graph.closing(false, ActorRecipient.of(client.ref())));
         enter();
         answer(ClientReply.Accepted.class);
     }
@@ -214,7 +216,7 @@ class SupervisorLifeTest {
     void aGraphThatOnlyWaitsHasNoLifeUntilItsSignalComes() {
         ActorRef<GraphCommand> first = supervisor("passive", LONG, Duration.ofSeconds(4));
         first.tell(Submission.of(Map.of("result", Task.awaiting("go", Object.class)))
-                .closing(false, client.ref()));
+                .closing(false, ActorRecipient.of(client.ref())));
         enter();
         answer(ClientReply.Accepted.class);
         awaitEnd(first);
@@ -225,10 +227,10 @@ class SupervisorLifeTest {
                         : FishingOutcomes.continueAndIgnore());
 
         ActorRef<GraphCommand> second = supervisor("passive", LONG, LONG);
-        second.tell(new GraphCommand.WakeGraph(catalogue.ref()));
-        second.tell(new GraphCommand.GetStatus(client.ref()));
-        second.tell(
-                new GraphCommand.SendSignal(1, "go", List.of("java.lang.Object"), 1, 0, new byte[] {1}, client.ref()));
+        second.tell(new GraphCommand.WakeGraph(ActorRecipient.of(catalogue.ref())));
+        second.tell(new GraphCommand.GetStatus(ActorRecipient.of(client.ref())));
+        second.tell(new GraphCommand.SendSignal(
+                1, "go", List.of("java.lang.Object"), 1, 0, new byte[] {1}, ActorRecipient.of(client.ref())));
 
         GraphStatus passive = answer(ClientReply.Status.class).status();
         assertThat(passive.epoch()).isEqualTo(1);
@@ -247,7 +249,7 @@ class SupervisorLifeTest {
         client.expectNoMessage(Duration.ZERO);
         enter();
         assertThat(answer(ClientReply.Accepted.class).status().state()).isEqualTo(GraphStatus.State.RUNNING);
-        supervisor.tell(one().closing(false, client.ref()));
+        supervisor.tell(one().closing(false, ActorRecipient.of(client.ref())));
         answer(ClientReply.Accepted.class);
         catalogue.expectNoMessage(Duration.ZERO);
     }
@@ -256,19 +258,19 @@ class SupervisorLifeTest {
     void nothingIsTakenAndNothingWrittenWhereSpaceRunsOut() {
         free.set(100 << 20);
         ActorRef<GraphCommand> supervisor = supervisor("no-room", LONG, LONG);
-        supervisor.tell(one().part(0, client.ref()));
+        supervisor.tell(one().part(0, ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.Refused.class).message()).contains("100 MiB free");
         free.set(1L << 40);
         ClientReply taken = null;
         while (!(taken instanceof ClientReply.PartTaken)) {
-            supervisor.tell(one().part(0, client.ref()));
+            supervisor.tell(one().part(0, ActorRecipient.of(client.ref())));
             taken = answer(ClientReply.class);
         }
-        supervisor.tell(one().closing(false, client.ref()));
+        supervisor.tell(one().closing(false, ActorRecipient.of(client.ref())));
         enter();
         answer(ClientReply.Accepted.class);
 
-        supervisor.tell(new GraphCommand.WatchGraph(client.ref()));
+        supervisor.tell(new GraphCommand.WatchGraph(ActorRecipient.of(client.ref())));
         free.set(10 << 20);
         ClientReply.Status paused = answer(ClientReply.Status.class);
         while (paused.status()
@@ -277,19 +279,19 @@ class SupervisorLifeTest {
                 .isEmpty()) {
             paused = answer(ClientReply.Status.class);
         }
-        supervisor.tell(new GraphCommand.CancelGraph("it waits for the journal", client.ref()));
+        supervisor.tell(new GraphCommand.CancelGraph("it waits for the journal", ActorRecipient.of(client.ref())));
         TestProbe<ClientReply> operator = kit.createTestProbe();
-        supervisor.tell(new GraphCommand.GetStatus(operator.ref()));
+        supervisor.tell(new GraphCommand.GetStatus(ActorRecipient.of(operator.ref())));
         assertThat(operator.expectMessageClass(ClientReply.Status.class, PATIENCE)
                         .status()
                         .state())
                 .isEqualTo(GraphStatus.State.RUNNING);
-        supervisor.tell(new GraphCommand.DescribeGraph(operator.ref()));
+        supervisor.tell(new GraphCommand.DescribeGraph(ActorRecipient.of(operator.ref())));
         assertThat(operator.expectMessageClass(ClientReply.Described.class, PATIENCE)
                         .summary()
                         .word())
                 .isEqualTo("PAUSED");
-        supervisor.tell(new GraphCommand.GetListing(operator.ref()));
+        supervisor.tell(new GraphCommand.GetListing(ActorRecipient.of(operator.ref())));
         assertThat(operator.expectMessageClass(ClientReply.Listed.class, PATIENCE)
                         .graph()
                         .summary()
@@ -322,7 +324,7 @@ class SupervisorLifeTest {
         submit(supervisor, one(), false);
         enter();
         answer(ClientReply.Accepted.class);
-        supervisor.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+        supervisor.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.Accepted.class).status().state()).isEqualTo(GraphStatus.State.CANCELLED);
         CatalogueCommand.LeaveGraph leave = catalogue.expectMessageClass(CatalogueCommand.LeaveGraph.class, PATIENCE);
         assertThat(leave.outcome()).isEqualTo("CANCELLED");
@@ -349,7 +351,7 @@ class SupervisorLifeTest {
                 enter();
             }
             answer(ClientReply.Accepted.class);
-            supervisor.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+            supervisor.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
             answer(ClientReply.Accepted.class);
         }
         client.awaitAssert(PATIENCE, () -> {
@@ -366,9 +368,9 @@ class SupervisorLifeTest {
         submit(supervisor, one(), false);
         enter();
         answer(ClientReply.Accepted.class);
-        supervisor.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+        supervisor.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
         catalogue.expectMessageClass(CatalogueCommand.LeaveGraph.class, PATIENCE);
-        supervisor.tell(new GraphCommand.WakeGraph(catalogue.ref()));
+        supervisor.tell(new GraphCommand.WakeGraph(ActorRecipient.of(catalogue.ref())));
         assertThat(catalogue
                         .expectMessageClass(CatalogueCommand.GraphAwake.class, PATIENCE)
                         .graph())
@@ -384,7 +386,7 @@ class SupervisorLifeTest {
         answer(ClientReply.Accepted.class);
         TestProbe<CatalogueCommand> waking = kit.createTestProbe();
         GraphStatus ended = client.awaitAssert(PATIENCE, Duration.ofMillis(50), () -> {
-            supervisor.tell(new GraphCommand.WakeGraph(waking.ref()));
+            supervisor.tell(new GraphCommand.WakeGraph(ActorRecipient.of(waking.ref())));
             GraphStatus status = status(supervisor);
             assertThat(status.state()).isEqualTo(GraphStatus.State.CANCELLED);
             return status;
@@ -420,7 +422,7 @@ class SupervisorLifeTest {
         List<String> names = new ArrayList<>();
         int pages = 0;
         for (int total = 1; names.size() < total; pages++) {
-            supervisor.tell(new GraphCommand.GetOutputs(names.size(), client.ref()));
+            supervisor.tell(new GraphCommand.GetOutputs(names.size(), ActorRecipient.of(client.ref())));
             ClientReply.Outputs page = answer(ClientReply.Outputs.class);
             total = page.total();
             names.addAll(page.names());
@@ -428,9 +430,9 @@ class SupervisorLifeTest {
         }
         assertThat(names).containsExactlyElementsOf(outputs.keySet());
         assertThat(pages).isGreaterThan(3);
-        supervisor.tell(new GraphCommand.GetOutputs(Integer.MAX_VALUE, client.ref()));
+        supervisor.tell(new GraphCommand.GetOutputs(Integer.MAX_VALUE, ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.Outputs.class).names()).isEmpty();
-        supervisor.tell(new GraphCommand.GetOutputs(-1, client.ref()));
+        supervisor.tell(new GraphCommand.GetOutputs(-1, ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.Outputs.class).names()).isNotEmpty();
     }
 
@@ -441,11 +443,11 @@ class SupervisorLifeTest {
         enter();
         answer(ClientReply.Accepted.class);
         TestProbe<ClientReply> watcher = kit.createTestProbe();
-        supervisor.tell(new GraphCommand.WatchGraph(watcher.ref()));
+        supervisor.tell(new GraphCommand.WatchGraph(ActorRecipient.of(watcher.ref())));
         TestProbe<ClientReply> waiting = kit.createTestProbe();
-        supervisor.tell(new GraphCommand.GetResult("result", waiting.ref()));
+        supervisor.tell(new GraphCommand.GetResult("result", ActorRecipient.of(waiting.ref())));
         waiting.expectNoMessage(Duration.ZERO);
-        supervisor.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+        supervisor.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
         answer(ClientReply.Accepted.class);
         waiting.expectMessageClass(ClientReply.ResultMissing.class, PATIENCE);
         watcher.fishForMessage(
@@ -460,14 +462,15 @@ class SupervisorLifeTest {
     void aClientIsToldOfADamagedResultAndLeftToAskAgainWhenTheJournalIsAway() {
         ActorRef<GraphCommand> supervisor = supervisor("unreadable", LONG, LONG);
         TestProbe<ClientReply> away = kit.createTestProbe();
-        supervisor.tell(new SupervisorMessage.ResultUnreadable("no connection", false, away.ref()));
-        supervisor.tell(new SupervisorMessage.ResultUnreadable("a flipped bit", true, client.ref()));
+        supervisor.tell(new SupervisorMessage.ResultUnreadable("no connection", false, ActorRecipient.of(away.ref())));
+        supervisor.tell(new SupervisorMessage.ResultUnreadable("a flipped bit", true, ActorRecipient.of(client.ref())));
         answer(ClientReply.ResultMissing.class);
         away.expectNoMessage(Duration.ZERO);
     }
 
     private List<GraphCommand> everyMessage() {
-        List<GraphCommand> all = new ArrayList<>(RemoteMessages.graphCommands(client.ref(), catalogue.ref()));
+        List<GraphCommand> all = new ArrayList<>(
+                RemoteMessages.graphCommands(ActorRecipient.of(client.ref()), ActorRecipient.of(catalogue.ref())));
         all.addAll(List.of(
                 new SupervisorMessage.Decide(),
                 new SupervisorMessage.Tick(),
@@ -475,9 +478,9 @@ class SupervisorLifeTest {
                 new SupervisorMessage.WorkersChanged(),
                 new SupervisorMessage.ErrandDone(() -> {}),
                 new SupervisorMessage.CatalogueAnswered(new CatalogueReply.Entered("g")),
-                new SupervisorMessage.LocalFrame("w", 1, 2, 1, new Payload.Whole("x"), 0),
-                new SupervisorMessage.ResultRead(new InlineResults.Values(Map.of()), client.ref()),
-                new SupervisorMessage.ResultUnreadable("x", true, client.ref()),
+                new LocalWorkerFrame("w", 1, 2, 1, new Payload.Whole("x"), 0),
+                new SupervisorMessage.ResultRead(new InlineResults.Values(Map.of()), ActorRecipient.of(client.ref())),
+                new SupervisorMessage.ResultUnreadable("x", true, ActorRecipient.of(client.ref())),
                 new SupervisorMessage.InputsRead(0, new int[0], new InlineResults.Values(Map.of())),
                 new SupervisorMessage.InputsUnreadable(0, new int[] {1}, "x"),
                 new SupervisorMessage.CompactionRead(new InlineResults.Values(Map.of())),
@@ -500,12 +503,12 @@ class SupervisorLifeTest {
         submit(supervisor, one(), false);
         enter();
         answer(ClientReply.Accepted.class);
-        supervisor.tell(new GraphCommand.PruneGraph(catalogue.ref()));
+        supervisor.tell(new GraphCommand.PruneGraph(ActorRecipient.of(catalogue.ref())));
         catalogue.expectMessage(PATIENCE, new CatalogueCommand.GraphStays("erased"));
-        supervisor.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+        supervisor.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
         answer(ClientReply.Accepted.class);
         catalogue.expectMessageClass(CatalogueCommand.LeaveGraph.class, PATIENCE);
-        supervisor.tell(new GraphCommand.PruneGraph(catalogue.ref()));
+        supervisor.tell(new GraphCommand.PruneGraph(ActorRecipient.of(catalogue.ref())));
         catalogue.expectMessage(PATIENCE, new CatalogueCommand.GraphGone("erased"));
         awaitEnd(supervisor);
     }
@@ -580,14 +583,14 @@ class SupervisorLifeTest {
         enter();
         answer(ClientReply.Accepted.class);
 
-        first.tell(new GraphCommand.CancelGraph("enough", client.ref()));
+        first.tell(new GraphCommand.CancelGraph("enough", ActorRecipient.of(client.ref())));
         awaitEnd(first);
 
         ActorRef<GraphCommand> second = kit.spawn(life);
         GraphStatus status = status(second);
         assertThat(status.state()).isEqualTo(GraphStatus.State.FAILED);
         assertThat(status.message().orElseThrow()).contains("GraphCancelled", "injected");
-        second.tell(new GraphCommand.GetResult("result", client.ref()));
+        second.tell(new GraphCommand.GetResult("result", ActorRecipient.of(client.ref())));
         assertThat(answer(ClientReply.ResultMissing.class).message()).contains("injected");
     }
 
@@ -595,10 +598,10 @@ class SupervisorLifeTest {
     void aSubmissionThatCannotBeEncodedIsRefusedWithTheCauseWhenItIsSentAgain() {
         Behavior<GraphCommand> life = failingToEncode("unencodable-submission", GraphEvent.GraphSubmitted.class);
         ActorRef<GraphCommand> first = kit.spawn(life);
-        first.tell(one().closing(false, client.ref()));
+        first.tell(one().closing(false, ActorRecipient.of(client.ref())));
         awaitEnd(first);
 
-        kit.spawn(life).tell(one().closing(false, client.ref()));
+        kit.spawn(life).tell(one().closing(false, ActorRecipient.of(client.ref())));
 
         assertThat(answer(ClientReply.Refused.class).message()).contains("GraphSubmitted", "injected");
     }

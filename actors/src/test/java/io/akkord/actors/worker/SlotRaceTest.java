@@ -6,21 +6,22 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.link.LinkEnd;
-import io.akkord.actors.link.LocalSupervisorFrame;
-import io.akkord.actors.link.MessageCodec;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.protocol.WorkerCommand;
-import io.akkord.actors.supervisor.SupervisorMessage;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.Operation2;
 import io.akkord.api.Ordering;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.link.LinkEnd;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalSupervisorFrame;
+import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
@@ -60,10 +61,10 @@ class SlotRaceTest {
     private final LinkEnd<ToWorker, ToSupervisor> link = new LinkEnd<>(
             true,
             Integer.MAX_VALUE,
-            new MessageCodec<>(ToWorker.class),
-            new MessageCodec<>(ToSupervisor.class),
-            (number, payload, acknowledged) -> this.worker.tell(
-                    new LocalSupervisorFrame(GRAPH, 1, 1, inbox.ref(), number, payload, acknowledged)));
+            new CborMessageCodec<>(ToWorker.class),
+            new CborMessageCodec<>(ToSupervisor.class),
+            (number, payload, acknowledged) -> this.worker.tell(new LocalSupervisorFrame(
+                    GRAPH, 1, 1, ActorRecipient.of(inbox.ref()), number, payload, acknowledged)));
 
     private final int[] completed = new int[ROUNDS * TASKS];
     private final int[] givenBack = new int[ROUNDS * TASKS];
@@ -129,7 +130,7 @@ class SlotRaceTest {
     }
 
     private void hear() {
-        if (inbox.receiveMessage(PATIENCE) instanceof SupervisorMessage.LocalFrame frame) {
+        if (inbox.receiveMessage(PATIENCE) instanceof LocalWorkerFrame frame) {
             link.receive(frame.number(), frame.payload(), frame.acknowledged(), System.nanoTime())
                     .forEach(this::heard);
             link.flush(System.nanoTime());

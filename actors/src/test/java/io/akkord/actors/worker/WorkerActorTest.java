@@ -6,23 +6,24 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.link.LocalSupervisorFrame;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.link.Payload;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
-import io.akkord.actors.protocol.WorkerCommand;
-import io.akkord.actors.supervisor.SupervisorMessage;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.Operation0;
 import io.akkord.api.Ordering;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.link.Payload;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalSupervisorFrame;
+import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
@@ -106,7 +107,13 @@ class WorkerActorTest {
 
         Link send(long frame, ToWorker message) {
             worker.tell(new LocalSupervisorFrame(
-                    graph, epoch, registration, supervisor.ref(), frame, new Payload.Whole(message), 0));
+                    graph,
+                    epoch,
+                    registration,
+                    ActorRecipient.of(supervisor.ref()),
+                    frame,
+                    new Payload.Whole(message),
+                    0));
             return this;
         }
 
@@ -124,7 +131,7 @@ class WorkerActorTest {
                     return type.cast(message);
                 }
             }
-            if (supervisor.receiveMessage(PATIENCE) instanceof SupervisorMessage.LocalFrame frame) {
+            if (supervisor.receiveMessage(PATIENCE) instanceof LocalWorkerFrame frame) {
                 said.addAll(messages(frame.payload()));
             }
         }
@@ -176,12 +183,14 @@ class WorkerActorTest {
                 .send(dispatch(7));
         Ops.gate("worker actor").awaitArrival();
         BodyRun run = host.supply().assignment().runs().iterator().next();
-        byte[] closing = new MessageCodec<>(ToWorker.class).encode(new ToWorker.CloseGraph());
+        byte[] closing = new CborMessageCodec<>(ToWorker.class).encode(new ToWorker.CloseGraph());
         TestProbe<WorkerCommand> peer = kit.createTestProbe();
         List<WorkerCommand> messages = List.of(
-                new WorkerCommand.SupervisorFrame("other", 1, 1, supervisor.ref(), 1, false, closing, 0),
-                new WorkerCommand.PeerFrame("w-2", 1, 99, peer.ref(), 1, false, new byte[0], 0),
-                new LocalSupervisorFrame("g", 1, 1, supervisor.ref(), 5, new Payload.Whole(OPTIONS), 0),
+                new WorkerCommand.SupervisorFrame(
+                        "other", 1, 1, ActorRecipient.of(supervisor.ref()), 1, false, closing, 0),
+                new WorkerCommand.PeerFrame("w-2", 1, 99, ActorRecipient.of(peer.ref()), 1, false, new byte[0], 0),
+                new LocalSupervisorFrame(
+                        "g", 1, 1, ActorRecipient.of(supervisor.ref()), 5, new Payload.Whole(OPTIONS), 0),
                 new WorkerMessage.LocalPeerFrame("w-2", 1, 99, peer.ref(), 1, new Payload.Whole("x"), 0),
                 new WorkerMessage.InputArrived("g", 1, 2),
                 new WorkerMessage.PartsFetched("g", new int[] {1}, new int[][] {{2}}, Map.of()),
@@ -219,8 +228,8 @@ class WorkerActorTest {
         new Link(worker, "g", 2, 1).open();
         report(ToSupervisor.Inventory.class);
         TestProbe<GraphCommand> zombie = kit.createTestProbe();
-        worker.tell(
-                new LocalSupervisorFrame("g", 1, 9, zombie.ref(), 1, new Payload.Whole(new ToWorker.CloseGraph()), 0));
+        worker.tell(new LocalSupervisorFrame(
+                "g", 1, 9, ActorRecipient.of(zombie.ref()), 1, new Payload.Whole(new ToWorker.CloseGraph()), 0));
         new Link(worker, "g", 2, 2).open();
         report(ToSupervisor.Inventory.class);
         assertRefused(zombie, 2);
@@ -234,8 +243,8 @@ class WorkerActorTest {
         new Link(worker, "g", 2, 9).open();
         report(ToSupervisor.Inventory.class);
         TestProbe<GraphCommand> second = kit.createTestProbe();
-        worker.tell(
-                new LocalSupervisorFrame("g", 2, 9, second.ref(), 1, new Payload.Whole(new ToWorker.CloseGraph()), 0));
+        worker.tell(new LocalSupervisorFrame(
+                "g", 2, 9, ActorRecipient.of(second.ref()), 1, new Payload.Whole(new ToWorker.CloseGraph()), 0));
         assertRefused(second, 2);
         assertThat(host.epochs()).containsEntry("g", 2L);
     }
@@ -258,8 +267,8 @@ class WorkerActorTest {
         });
         worker.tell(new WorkerMessage.Tick());
         ended.send(new ToWorker.CloseGraph());
-        worker.tell(
-                new LocalSupervisorFrame("ended", 1, 1, supervisor.ref(), 0, new Payload.Piece(new byte[0], false), 3));
+        worker.tell(new LocalSupervisorFrame(
+                "ended", 1, 1, ActorRecipient.of(supervisor.ref()), 0, new Payload.Piece(new byte[0], false), 3));
         new Link(worker, "other", 1, 1).open();
         report(ToSupervisor.Inventory.class);
         assertThat(host.epochs()).containsOnlyKeys("other");

@@ -12,7 +12,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.node.ClusterClient;
-import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.execution.checkpoint.DurableFiles;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;

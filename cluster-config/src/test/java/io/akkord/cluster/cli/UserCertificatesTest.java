@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.access.Pass;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.cluster.tls.UserCertificates;
+import io.akkord.core.access.Pass;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;

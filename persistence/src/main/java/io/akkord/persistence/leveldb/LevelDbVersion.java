@@ -1,8 +1,8 @@
 package io.akkord.persistence.leveldb;
 
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.HighWaterMark;
-import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
 import io.akkord.persistence.store.StoredVersion;

@@ -1,9 +1,9 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecordSerializer;
-import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.manage.GraphArchive.StoredResult;
 import io.akkord.persistence.manage.GraphArchive.UnreadableArchiveException;
 import io.akkord.persistence.store.JournalEntry;

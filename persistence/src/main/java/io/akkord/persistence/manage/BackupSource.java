@@ -17,12 +17,12 @@ public interface BackupSource extends Backup.ResultSource {
      */
     long stateBytes(List<GraphStatus> rounds);
 
-    /** See {@link io.akkord.persistence.checkpoint.StateFiles#of}. */
+    /** See {@link io.akkord.execution.checkpoint.StateFiles#of}. */
     List<String> stateFiles(String stream);
 
-    /** See {@link io.akkord.persistence.checkpoint.StateFiles#read}. */
+    /** See {@link io.akkord.execution.checkpoint.StateFiles#read}. */
     Optional<byte[]> stateFilePart(String file, long offset);
 
-    /** See {@link io.akkord.persistence.checkpoint.CodeFiles#read}. */
+    /** See {@link io.akkord.execution.checkpoint.CodeFiles#read}. */
     Optional<byte[]> codePart(String hash, long offset);
 }

@@ -1,9 +1,9 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.persistence.checkpoint.CodeFiles;
-import io.akkord.persistence.checkpoint.SupportFiles;
-import io.akkord.persistence.store.StoreLocation;
+import io.akkord.execution.checkpoint.CodeFiles;
+import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.SupportFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

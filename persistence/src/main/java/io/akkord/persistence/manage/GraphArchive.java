@@ -1,13 +1,13 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.AkkordException;
+import io.akkord.execution.checkpoint.DurableFiles;
+import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.SupportFiles;
 import io.akkord.persistence.chain.ChainPosition;
-import io.akkord.persistence.checkpoint.DurableFiles;
-import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
-import io.akkord.persistence.store.StoreLocation;
 import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
+import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
-import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.leveldb.LevelDbJournalReader;
 import io.akkord.persistence.leveldb.LevelDbLock;
 import io.akkord.persistence.leveldb.LevelDbRewriter;

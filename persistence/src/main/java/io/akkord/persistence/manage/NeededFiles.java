@@ -2,11 +2,11 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
-import io.akkord.persistence.checkpoint.CodeFiles;
-import io.akkord.persistence.checkpoint.StateFiles;
-import io.akkord.persistence.checkpoint.SupportFiles;
+import io.akkord.execution.checkpoint.CodeFiles;
+import io.akkord.execution.checkpoint.StateFiles;
+import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.SupportFiles;
 import io.akkord.persistence.store.Series;
-import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

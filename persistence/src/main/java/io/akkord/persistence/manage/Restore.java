@@ -1,14 +1,14 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalUnavailableException;
-import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Path;

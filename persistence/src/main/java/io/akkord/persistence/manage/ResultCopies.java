@@ -2,8 +2,8 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.scratch.ScratchFile;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.checkpoint.ResultBytes;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.persistence.store.GraphHistories;
 import java.io.IOException;
 import java.io.InputStream;

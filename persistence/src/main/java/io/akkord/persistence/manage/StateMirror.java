@@ -2,9 +2,9 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
-import io.akkord.persistence.checkpoint.StateFiles;
-import io.akkord.persistence.checkpoint.SupportFiles;
-import io.akkord.persistence.store.StoreLocation;
+import io.akkord.execution.checkpoint.StateFiles;
+import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.SupportFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.persistence.checkpoint.CheckpointException;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.store.StoreLocation;
+import io.akkord.execution.checkpoint.CheckpointException;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.StoreLocation;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

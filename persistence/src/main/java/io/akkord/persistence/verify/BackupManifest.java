@@ -1,7 +1,7 @@
 package io.akkord.persistence.verify;
 
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.akkord.persistence.verify;
 
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -18,7 +19,6 @@ import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.JournalUnavailableException;
-import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.akkord.persistence.verify;
 
 import io.akkord.api.GraphId;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.checkpoint.CodeFiles;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.CodeFiles;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.ReadFailures;
-import io.akkord.persistence.store.StoreLocation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -27,7 +27,7 @@ class ArchitectureTest {
     private static final String API = "io.akkord.api..";
     private static final String CORE = "io.akkord.core..";
     private static final String PERSISTENCE = "io.akkord.persistence..";
-    private static final String PROTOCOL = "io.akkord.actors.protocol..";
+    private static final String PROTOCOL = "io.akkord.*.protocol..";
 
     /** The entry point, the command line and the samples, whose job is to print. */
     private static final String[] COMMAND_LINE = {"io.akkord", "io.akkord.cluster.cli..", "io.akkord.samples.."};
@@ -167,6 +167,8 @@ class ArchitectureTest {
                 .areInterfaces()
                 .and()
                 .doNotHaveSimpleName("package-info")
+                .and()
+                .doNotHaveSimpleName("Recipient")
                 .and(not(describe("are the local part of a sealed protocol", ArchitectureTest::isLocalPart)))
                 .should(beSealed()));
     }

@@ -26,7 +26,7 @@ class ModulesTest {
     private static final Map<String, List<String>> MAY_USE = table(
             "api:",
             "core: api",
-            "execution: api core",
+            "execution: api core storage",
             "simulation: api core",
             "storage: api",
             "storage-hadoop: api storage",
@@ -41,7 +41,7 @@ class ModulesTest {
             "stream: api storage formats bag table",
             "learn: api storage formats array image bag table",
             "network: api storage array image bag table learn",
-            "persistence: api core storage",
+            "persistence: api core execution storage",
             "actors: api core execution persistence",
             "logging:",
             "node: api core execution persistence actors",

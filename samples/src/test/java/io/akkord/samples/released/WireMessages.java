@@ -3,19 +3,19 @@ package io.akkord.samples.released;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.protocol.LeaseReply;
 import io.akkord.actors.protocol.MeasurementCommand;
 import io.akkord.actors.protocol.RemovalCommand;
-import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.WorkerCommand;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -46,7 +46,8 @@ final class WireMessages {
         Shapes shapes = new Shapes();
         NAMED.forEach(shapes::with);
         NUMBERED.forEach(shapes::with);
-        Collection<String> lines = new TreeSet<>(shapes.lines());
+        Collection<String> lines = new TreeSet<>();
+        shapes.lines().forEach(line -> lines.add(asReleased(line)));
         lines.add(PROTOCOL + " = " + ConfigFactory.load().getInt(PROTOCOL));
         lines.addAll(StoredNumbers.tags());
         for (Class<?> link : NUMBERED) {
@@ -56,5 +57,13 @@ final class WireMessages {
             }
         }
         return lines;
+    }
+
+    /** The core's messages keep the manifests of the actors' protocol, and their recipients travel as paths of actors. */
+    private static String asReleased(String line) {
+        return line.replace("io.akkord.core.protocol.Recipient", "akka.actor.typed.ActorRef")
+                .replace("io.akkord.core.protocol.CodePart", "io.akkord.execution.code.CodeStore$Part")
+                .replace("io.akkord.core.access.Pass", "io.akkord.actors.access.Pass")
+                .replace("io.akkord.core.protocol.", "io.akkord.actors.protocol.");
     }
 }

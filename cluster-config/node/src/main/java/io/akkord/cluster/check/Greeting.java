@@ -9,7 +9,7 @@ import com.typesafe.config.ConfigSyntax;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.message.Build;
-import io.akkord.persistence.checkpoint.StoreMarker;
+import io.akkord.execution.checkpoint.StoreMarker;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
-import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.execution.checkpoint.DurableFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;

@@ -28,7 +28,7 @@ import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.cluster.settings.WrittenSettings;
-import io.akkord.persistence.checkpoint.Bucket;
+import io.akkord.execution.checkpoint.Bucket;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;

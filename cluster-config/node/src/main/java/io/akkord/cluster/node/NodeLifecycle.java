@@ -2,7 +2,6 @@ package io.akkord.cluster.node;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.AkkordException;
@@ -10,6 +9,7 @@ import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.Units;
+import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

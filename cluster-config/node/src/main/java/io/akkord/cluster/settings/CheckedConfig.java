@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.Redaction;
-import io.akkord.persistence.store.StoreLocation;
+import io.akkord.execution.checkpoint.StoreLocation;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.akkord.cluster.tls;
 
-import io.akkord.actors.access.Pass;
 import io.akkord.api.SettingsException;
+import io.akkord.core.access.Pass;
 import io.akkord.core.access.Users;
 import io.akkord.execution.handshake.ClusterSecret;
 import java.io.IOException;

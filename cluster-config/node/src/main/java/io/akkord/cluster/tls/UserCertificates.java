@@ -1,7 +1,7 @@
 package io.akkord.cluster.tls;
 
-import io.akkord.actors.access.Pass;
 import io.akkord.api.SettingsException;
+import io.akkord.core.access.Pass;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

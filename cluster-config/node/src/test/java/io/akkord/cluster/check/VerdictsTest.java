@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.cluster.check.Finding.Verdict;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.message.Build;
-import io.akkord.persistence.checkpoint.StoreMarker;
+import io.akkord.execution.checkpoint.StoreMarker;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.protocol.CodePart;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -28,7 +29,7 @@ public record CodeFile(String hash, long size, String origin, Content content) {
     }
 
     /** One of the parts in which it is sent. */
-    public CodeStore.Part part(long upload, int index) throws IOException {
+    public CodePart part(long upload, int index) throws IOException {
         long from = (long) index * CodeStore.PART_BYTES;
         byte[] bytes = new byte[(int) Math.min(CodeStore.PART_BYTES, size - from)];
         try (DataInputStream in = new DataInputStream(content.open())) {
@@ -37,7 +38,7 @@ public record CodeFile(String hash, long size, String origin, Content content) {
         } catch (EOFException | NoSuchFileException e) {
             throw new IOException(origin + " has changed since the program started; start the program again", e);
         }
-        return new CodeStore.Part(hash, upload, index, from + bytes.length == size, bytes);
+        return new CodePart(hash, upload, index, from + bytes.length == size, bytes);
     }
 
     static CodeFile of(Path file) throws IOException {

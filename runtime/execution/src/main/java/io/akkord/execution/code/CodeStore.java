@@ -2,6 +2,7 @@ package io.akkord.execution.code;
 
 import io.akkord.api.scratch.Fsync;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.CodePart;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
@@ -29,13 +30,6 @@ public final class CodeStore implements SharedCode {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final Duration ABANDONED = Duration.ofDays(1);
-
-    /**
-     * A piece of a file on its way.
-     *
-     * @param upload tells apart those who send the same file at the same time
-     */
-    public record Part(String hash, long upload, int index, boolean last, byte[] bytes) {}
 
     private final Path directory;
 
@@ -73,7 +67,7 @@ public final class CodeStore implements SharedCode {
     }
 
     @Override
-    public int take(Part part) throws IOException {
+    public int take(CodePart part) throws IOException {
         Path growing = unfinished(part.hash(), Long.toHexString(part.upload()));
         if (has(part.hash())) {
             Files.deleteIfExists(growing);

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.protocol.CodePart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +12,7 @@ public interface SharedCode {
     List<String> lacking(List<String> hashes) throws IOException;
 
     /** Takes a part, also a second time; the index of the one that is wanted next, or {@link CodeStore#WHOLE}. */
-    int take(CodeStore.Part part) throws IOException;
+    int take(CodePart part) throws IOException;
 
     /**
      * Copies a file as it is.

@@ -3,6 +3,7 @@ package io.akkord.execution.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.core.protocol.CodePart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +52,9 @@ class CodeStoreTest {
 
     @Test
     void otherBytesThanAnnouncedAndNamesThatAreNoHashAreRefused() {
-        assertThatThrownBy(() -> store.take(new CodeStore.Part(file.hash(), 1, 0, true, new byte[3])))
+        assertThatThrownBy(() -> store.take(new CodePart(file.hash(), 1, 0, true, new byte[3])))
                 .hasMessageContaining("does not have the hash");
-        assertThatThrownBy(() -> store.take(new CodeStore.Part("../a.jar", 1, 0, true, new byte[3])))
+        assertThatThrownBy(() -> store.take(new CodePart("../a.jar", 1, 0, true, new byte[3])))
                 .hasMessageContaining("is not a SHA-256");
         assertThat(directory.resolve("shared")).isEmptyDirectory();
     }

@@ -1,6 +1,5 @@
 package io.akkord.cluster.scaling;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.FencedLock;
@@ -14,6 +13,7 @@ import io.akkord.cluster.scaling.PoolSurvey.Sight;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.scaling.ScalingDecision;
 import io.akkord.core.scaling.ScalingPolicy;
+import io.akkord.execution.clock.AwakeClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

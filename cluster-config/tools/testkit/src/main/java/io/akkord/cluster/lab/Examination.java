@@ -1,6 +1,7 @@
 package io.akkord.cluster.lab;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.Ledger;
 import io.akkord.persistence.ledger.LedgerNode;
@@ -8,7 +9,6 @@ import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.store.JournalUnavailableException;
-import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
 import java.nio.file.Path;

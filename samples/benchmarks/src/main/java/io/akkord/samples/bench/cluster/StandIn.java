@@ -6,20 +6,21 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.connection.Route;
-import io.akkord.actors.link.LinkEnd;
-import io.akkord.actors.link.MessageCodec;
-import io.akkord.actors.link.Payload;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.protocol.LeaseReply;
-import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.LinkEnd;
+import io.akkord.core.link.Payload;
+import io.akkord.core.link.Route;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.WorkerCommand;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +41,8 @@ final class StandIn {
     private static final int STEPS_A_HEARTBEAT = 100;
     private static final int STEPS_A_REPORT = 200;
     private static final int WINDOW = 8;
-    private static final MessageCodec<ToSupervisor> OUT = new MessageCodec<>(ToSupervisor.class);
-    private static final MessageCodec<ToWorker> IN = new MessageCodec<>(ToWorker.class);
+    private static final CborMessageCodec<ToSupervisor> OUT = new CborMessageCodec<>(ToSupervisor.class);
+    private static final CborMessageCodec<ToWorker> IN = new CborMessageCodec<>(ToWorker.class);
 
     /** What all stand-ins of a JVM share. */
     record Host(ActorSystem<?> system, Route<DirectoryCommand> directory, long coordinatorUid, byte[] result) {}
@@ -111,7 +112,7 @@ final class StandIn {
     }
 
     private LinkEnd<ToSupervisor, ToWorker> linkFor(WorkerCommand.SupervisorFrame first) {
-        Route<GraphCommand> supervisor = DirectConnections.get(host.system()).to(first.replyTo());
+        Route<GraphCommand> supervisor = DirectConnections.get(host.system()).to(ActorRecipient.refOf(first.replyTo()));
         return new LinkEnd<>(false, WINDOW, OUT, IN, (number, payload, acknowledged) -> {
             Payload.Piece piece = (Payload.Piece) payload;
             supervisor.send(new GraphCommand.WorkerFrame(
@@ -131,8 +132,9 @@ final class StandIn {
                     .send(
                             registration.isDone()
                                     ? new DirectoryCommand.Heartbeat(
-                                            info.workerId(), registration.join(), now, self.narrow())
-                                    : new DirectoryCommand.Register(info, host.coordinatorUid(), self.narrow()));
+                                            info.workerId(), registration.join(), now, ActorRecipient.of(self.narrow()))
+                                    : new DirectoryCommand.Register(
+                                            info, host.coordinatorUid(), ActorRecipient.of(self.narrow())));
         }
         LinkEnd<ToSupervisor, ToWorker> end = link;
         if (end == null) {

@@ -1,6 +1,5 @@
 package io.akkord.cluster.scaling.slurm;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -8,6 +7,7 @@ import io.akkord.cluster.scaling.Pool;
 import io.akkord.cluster.scaling.ScaleCommand;
 import io.akkord.cluster.scaling.Scaler;
 import io.akkord.cluster.scaling.WorkerCommand;
+import io.akkord.execution.clock.AwakeClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

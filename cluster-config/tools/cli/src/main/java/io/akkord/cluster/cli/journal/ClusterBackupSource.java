@@ -7,7 +7,7 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.StreamDetails;
-import io.akkord.persistence.checkpoint.ResultReader;
+import io.akkord.execution.checkpoint.ResultReader;
 import io.akkord.persistence.manage.BackupSource;
 import java.util.List;
 import java.util.Optional;

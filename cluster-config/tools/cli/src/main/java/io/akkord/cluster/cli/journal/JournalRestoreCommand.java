@@ -6,7 +6,7 @@ import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.persistence.store.StoreLocation;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
 import java.io.IOException;

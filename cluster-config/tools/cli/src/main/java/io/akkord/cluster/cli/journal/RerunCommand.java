@@ -10,7 +10,7 @@ import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.ValueView;
 import io.akkord.cluster.rerun.TaskRerun;
-import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.RunRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.ClusterUnavailableException;
@@ -10,6 +9,7 @@ import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.http.server.Exchange;
 import io.akkord.cluster.tls.Tokens;
+import io.akkord.core.access.Pass;
 import io.akkord.core.access.Right;
 import io.akkord.execution.handshake.ClusterSecret;
 import java.nio.charset.StandardCharsets;

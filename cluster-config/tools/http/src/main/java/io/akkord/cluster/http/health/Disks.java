@@ -1,9 +1,9 @@
 package io.akkord.cluster.http.health;
 
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

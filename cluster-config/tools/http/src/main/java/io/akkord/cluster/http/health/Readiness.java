@@ -1,11 +1,11 @@
 package io.akkord.cluster.http.health;
 
-import io.akkord.actors.node.SpaceGauge;
 import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.core.space.SpaceLevel;
+import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.postgres.PostgresSchema;
 import java.nio.file.Files;
 import java.nio.file.Path;

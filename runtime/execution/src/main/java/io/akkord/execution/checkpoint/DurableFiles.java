@@ -1,0 +1,121 @@
+package io.akkord.execution.checkpoint;
+
+import io.akkord.api.scratch.Fsync;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Files that are there as a whole or not at all, and stay when the power fails. */
+public final class DurableFiles {
+
+    private DurableFiles() {}
+
+    /** How a file that is whole comes to its name. */
+    interface Naming {
+        /** Replaces what has the name. */
+        Naming REPLACE = (file, name) -> Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
+
+        /** Fails with {@link FileAlreadyExistsException} if something has it. */
+        Naming FIRST = (file, name) -> {
+            try {
+                Files.createLink(name, file);
+            } catch (IOException | UnsupportedOperationException e) {
+                if (Files.exists(name)) {
+                    throw new FileAlreadyExistsException(name.toString());
+                }
+                // Some file systems have no links.
+                REPLACE.give(file, name);
+            }
+        };
+
+        void give(Path file, Path name) throws IOException;
+    }
+
+    /** Writes a file from its beginning to its end. */
+    public interface Content {
+        void writeTo(FileChannel file) throws IOException;
+    }
+
+    /** Writes a file in a folder that is there, and replaces what has the name. */
+    public static void write(Path file, Content content) throws IOException {
+        Path absolute = file.toAbsolutePath();
+        write(absolute.resolveSibling(""), absolute.getFileName().toString(), content, () -> {}, Naming.REPLACE);
+    }
+
+    /** As {@link #write(Path, Content)}, of an absolute path. */
+    static void write(Path file, ResultFiles.Draft draft, Naming naming) throws IOException {
+        Content bytes = channel -> {
+            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
+            draft.writeTo(out);
+            out.flush();
+        };
+        write(file.resolveSibling(""), file.getFileName().toString(), bytes, draft.beforeVisible(), naming);
+    }
+
+    /**
+     * Writes a temporary file, syncs it, gives it its name and syncs the directory.
+     *
+     * @param beforeNaming runs when the bytes are on the disk; if it throws, nothing has happened
+     */
+    private static void write(Path folder, String name, Content content, Runnable beforeNaming, Naming naming)
+            throws IOException {
+        Path temporary = folder.resolve(name + "." + UUID.randomUUID() + ".tmp");
+        try {
+            try (FileChannel channel =
+                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                content.writeTo(channel);
+                channel.force(true);
+            }
+            beforeNaming.run();
+            naming.give(temporary, folder.resolve(name));
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        sync(folder);
+    }
+
+    /** Makes missing directories, each synced into the one above it. */
+    public static void makeFolder(Path folder) throws IOException {
+        Path above = folder.getParent();
+        if (Files.isDirectory(folder) || above == null) {
+            return;
+        }
+        makeFolder(above);
+        try {
+            Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(folder)) {
+                throw e;
+            }
+        }
+        sync(above);
+    }
+
+    /** Deletes a directory with all that is in it, if it is there. Links are deleted, not followed. */
+    public static void deleteTree(Path tree) throws IOException {
+        if (Files.notExists(tree, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(tree)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    /** Makes the entries of a directory durable. */
+    public static void sync(Path folder) throws IOException {
+        Fsync.folder(folder);
+    }
+}

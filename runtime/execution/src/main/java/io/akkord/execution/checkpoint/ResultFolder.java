@@ -1,0 +1,92 @@
+package io.akkord.execution.checkpoint;
+
+import io.akkord.api.GraphId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folder of one graph's stored results. People share directories: what is not recognisably a result of this very graph, by its
+ * name and its header, is not deleted, and neither is the folder then. A graph's key has no separators and does not begin with
+ * a dot, so it stays within the store.
+ */
+record ResultFolder(ResultFiles files, GraphId graph) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResultFolder.class);
+    private static final Pattern NAME = Pattern.compile("(\\d{1,9}|[12]\\d{9})\\.result(\\.[0-9a-f-]{36}\\.tmp)?");
+
+    /** As {@link ResultFiles} name it. */
+    String fileOf(int task) {
+        if (task < 0) {
+            throw new IllegalArgumentException("the task is " + task + "; task numbers are not negative");
+        }
+        return within(task + ".result");
+    }
+
+    private String within(String name) {
+        return graph.key() + "/" + name;
+    }
+
+    /** Whether there is a result of the graph, or what a writer that died has left of one. */
+    boolean hasResults() throws IOException {
+        return files.names(graph.key()).stream().anyMatch(this::isResult);
+    }
+
+    /** Whether results of these tasks are there, and each is another one than this. */
+    boolean differs(Map<Integer, Integer> digests) {
+        List<Boolean> equal = digests.entrySet().stream()
+                .flatMap(task -> header(task.getKey()).map(header -> header.digest() == task.getValue()).stream())
+                .toList();
+        return !equal.isEmpty() && !equal.contains(true);
+    }
+
+    void delete() throws IOException {
+        for (String name : files.names(graph.key())) {
+            if (isResult(name)) {
+                files.delete(within(name));
+            }
+        }
+        if (!files.deleteIfEmpty(graph.key())) {
+            if (hasResults()) {
+                throw new IOException("results were stored there meanwhile");
+            }
+            LOG.warn("the result directory of graph {} was not deleted, because it contains unrelated files", graph);
+        }
+    }
+
+    /** Renames the folder, and says to what. */
+    String setAside() throws IOException {
+        for (int i = 1; ; i++) {
+            String aside = graph.key() + ".set-aside-" + i;
+            if (files.rename(graph.key(), aside)) {
+                return aside;
+            }
+        }
+    }
+
+    private boolean isResult(String file) {
+        Matcher name = NAME.matcher(file);
+        return name.matches()
+                && (name.group(2) != null
+                        || header(within(file))
+                                .filter(header -> header.isOf(graph, (int) Long.parseLong(name.group(1))))
+                                .isPresent());
+    }
+
+    Optional<CheckpointHeader> header(int task) {
+        return header(fileOf(task));
+    }
+
+    private Optional<CheckpointHeader> header(String file) {
+        try {
+            return CheckpointHeader.read(files.head(file, CheckpointHeader.LENGTH));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.akkord.execution.checkpoint;
+
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/** The location of a stored result, for callers that read a part of it and verify that part themselves. */
+public sealed interface ResultLocation {
+
+    /** @param start where the result begins in the file */
+    record OnDisk(Path file, long start) implements ResultLocation {}
+
+    /** One version of a file. */
+    record InBucket(StoredFile file) implements ResultLocation {
+
+        /** Of the result, in bytes. */
+        public long size() {
+            return file.size() - CheckpointHeader.LENGTH;
+        }
+
+        public InputStream open(long from, long length) throws IOException {
+            return Storage.unguarded().open(file, CheckpointHeader.LENGTH + from, length);
+        }
+
+        /** Bytes of the result, fewer where it ends; fails if it has been replaced. */
+        public byte[] range(long from, int length) throws IOException {
+            return Storage.unguarded().read(file, CheckpointHeader.LENGTH + from, length);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.akkord.execution.checkpoint;
+
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/**
+ * The files of a checkpoint store that graphs need beside their results: {@link CodeFiles} and {@link StateFiles}. They never
+ * change, and are named by their paths relative to the store.
+ */
+public record SupportFiles(StoreLocation checkpoints) {
+
+    /** Gives a file in parts of {@link StateFiles#PART_BYTES}. */
+    public interface Parts {
+        /** Empty if the file is missing. */
+        Optional<byte[]> from(long offset);
+
+        default void writeTo(OutputStream out) throws IOException {
+            byte[] part;
+            long offset = 0;
+            do {
+                part = from(offset).orElseThrow(() -> new NoSuchFileException("the file is missing"));
+                out.write(part);
+                offset += part.length;
+            } while (part.length == StateFiles.PART_BYTES);
+        }
+    }
+
+    /** @throws NoSuchFileException if the file is missing */
+    public InputStream open(String path) throws IOException {
+        Storage storage = Storage.unguarded();
+        return storage.open(storage.stat(urlOf(path)));
+    }
+
+    public long size(String path) throws IOException {
+        return Storage.unguarded().stat(urlOf(path)).size();
+    }
+
+    public void copy(String path, OutputStream out) throws IOException {
+        try (InputStream in = open(path)) {
+            in.transferTo(out);
+        }
+    }
+
+    /** The CRC32C of the whole file. */
+    public long checksum(String path) throws IOException {
+        CRC32C crc = new CRC32C();
+        copy(path, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+        return crc.getValue();
+    }
+
+    /**
+     * Makes a file appear whole and durably, or not at all.
+     *
+     * @throws CodeFiles.WrongHashException if it is code whose bytes do not have the hash in its name
+     */
+    public void write(String path, Storage.Content content) throws IOException {
+        String url = urlOf(path);
+        Storage.Content checked = CodeFiles.isPath(path) ? CodeFiles.checked(path, content) : content;
+        if (checkpoints.directory().isEmpty()) {
+            Storage.unguarded().write(url, checked);
+        } else {
+            DurableFiles.makeFolder(Path.of(url).resolveSibling(""));
+            DurableFiles.write(Path.of(url), file -> checked.writeTo(Channels.newOutputStream(file)));
+        }
+    }
+
+    Optional<byte[]> part(String path, long offset) throws IOException {
+        try {
+            return Optional.of(ResultFiles.of(checkpoints).range(path, offset, StateFiles.PART_BYTES));
+        } catch (NoSuchFileException deleted) {
+            return Optional.empty();
+        }
+    }
+
+    private String urlOf(String path) throws IOException {
+        if (!CodeFiles.isPath(path) && !StateFiles.isPath(path)) {
+            throw new IOException(path + " is not the name of sent code or of a stream's state");
+        }
+        return checkpoints.resolve(path);
+    }
+}
