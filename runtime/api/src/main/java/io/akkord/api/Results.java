@@ -1,6 +1,8 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Surroundings;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,10 +24,13 @@ public final class Results {
      */
     public static <T> T await(CompletionStage<T> result) {
         try {
+            Surroundings inline = Surroundings.ofThisThread();
+            if (inline != null) {
+                inline.await(result, ChronoUnit.FOREVER.getDuration());
+            }
             return result.toCompletableFuture().get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AkkordException("interrupted while waiting for a result", e);
+            throw interrupted(e);
         } catch (ExecutionException e) {
             Throwable cause = causeOf(e);
             if (cause instanceof RuntimeException unchecked) {
@@ -48,12 +53,19 @@ public final class Results {
                 .<CompletableFuture<?>>map(CompletionStage::toCompletableFuture)
                 .toList();
         if (all.stream().noneMatch(CompletableFuture::isDone)) {
-            CompletableFuture<Boolean> over = new CompletableFuture<Boolean>()
-                    .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+            CompletableFuture<Boolean> over = new CompletableFuture<>();
+            CompletableFuture<Boolean> any = CompletableFuture.anyOf(
+                            Stream.concat(all.stream(), Stream.of(over)).toArray(CompletableFuture<?>[]::new))
+                    .handle((value, error) -> true);
+            Surroundings inline = Surroundings.ofThisThread();
             try {
-                await(CompletableFuture.anyOf(
-                                Stream.concat(all.stream(), Stream.of(over)).toArray(CompletableFuture<?>[]::new))
-                        .handle((value, error) -> true));
+                if (inline == null) {
+                    await(any.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
+                } else {
+                    inline.await(any, limit);
+                }
+            } catch (InterruptedException e) {
+                throw interrupted(e);
             } finally {
                 over.complete(true);
             }
@@ -80,5 +92,10 @@ public final class Results {
                 .skip(1)
                 .dropWhile(line -> line.getClassName().equals(Results.class.getName()))
                 .toArray(StackTraceElement[]::new);
+    }
+
+    private static AkkordException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new AkkordException("interrupted while waiting for a result", cause);
     }
 }

@@ -1,0 +1,77 @@
+package io.akkord.execution.loop;
+
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One call in which a thread drives the loop. It holds the loop's lock, except while a fiber runs or nothing can be done. */
+final class Driver {
+    enum Mode {
+        /** Runs all that can run without moving the wall clock. */
+        SETTLE,
+        /** Runs until the condition holds, or nothing could make it hold. */
+        AWAIT,
+        /** Like {@link #AWAIT}, but gives up when it would have to wait while a call further down the stack could return. */
+        SUSPEND
+    }
+
+    /** Methods that wait for each other nest on one stack up to this depth. */
+    private static final int DEEPEST = 64;
+
+    private final EventLoop loop;
+    private final BooleanSupplier isDone;
+    private final Mode mode;
+    private final @Nullable Driver outer;
+    private final int depth;
+
+    Driver(EventLoop loop, BooleanSupplier isDone, Mode mode) {
+        this.loop = loop;
+        this.isDone = isDone;
+        this.mode = mode;
+        this.outer = loop.drivers.get(Thread.currentThread());
+        this.depth = outer == null ? 0 : outer.depth + 1;
+    }
+
+    /** An interrupt ends it early, and stays set. */
+    void run() {
+        if (mode == Mode.SUSPEND && depth > DEEPEST) {
+            return;
+        }
+        Thread thread = Thread.currentThread();
+        loop.drivers.put(thread, this);
+        loop.clock.progressed();
+        try {
+            boolean mayContinue = true;
+            while (mayContinue && !isDone.getAsBoolean() && !thread.isInterrupted()) {
+                mayContinue = loop.step() || passTime();
+            }
+        } catch (InterruptedException e) {
+            thread.interrupt();
+        } finally {
+            if (outer == null) {
+                loop.drivers.remove(thread);
+            } else {
+                loop.drivers.put(thread, outer);
+            }
+            loop.changed.signalAll();
+        }
+    }
+
+    private boolean passTime() throws InterruptedException {
+        boolean isAlone = !loop.isBusyElsewhere();
+        if (isAlone && loop.clock.settle()) {
+            return true;
+        }
+        if (mode == Mode.SETTLE || loop.isClosed() || (mode == Mode.SUSPEND && outer != null && outer.wantsThread())) {
+            return false;
+        }
+        if (isAlone && loop.clock.isVirtual()) {
+            return loop.clock.skip(loop.clock.alarms.hasAny(LoopProcess::hasAwaitedAlarm));
+        }
+        loop.awaitChange();
+        return true;
+    }
+
+    private boolean wantsThread() {
+        return mode == Mode.SETTLE || isDone.getAsBoolean() || (outer != null && outer.wantsThread());
+    }
+}

@@ -1,0 +1,108 @@
+package io.akkord.execution.loop;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A fiber with a thread of its own, which runs only while the driving thread waits for it. */
+final class ThreadFiber extends Fiber {
+    private static final long BETWEEN_LOCK_CHECKS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final Condition turnChanged = loop.lock.newCondition();
+    private boolean isStarted;
+    private boolean hasTurn;
+    private @Nullable BooleanSupplier mayContinue;
+
+    ThreadFiber(LoopProcess process, Runnable body) {
+        super(process, body);
+    }
+
+    @Override
+    boolean mayRunOnThisThread() {
+        return true;
+    }
+
+    @Override
+    void takeTurn() {
+        hasTurn = true;
+        loop.running.add(this);
+        if (isStarted) {
+            turnChanged.signalAll();
+        } else {
+            isStarted = true;
+            ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            EventLoop.THREADS.execute(() -> loop.locked(() -> runWith(loader)));
+        }
+        awaitTurnEnd();
+    }
+
+    private void runWith(@Nullable ClassLoader loader) {
+        Thread.currentThread().setContextClassLoader(loader);
+        try {
+            runBody();
+        } catch (RuntimeException | Error e) {
+            loop.fail(e);
+        } finally {
+            endTurn();
+        }
+    }
+
+    private void endTurn() {
+        hasTurn = false;
+        turnChanged.signalAll();
+        loop.changed.signalAll();
+    }
+
+    /** Also returns if the fiber is blocked by one that waits, since that one needs the loop in order to continue. */
+    void awaitTurnEnd() {
+        try {
+            while (hasTurn) {
+                if (turnChanged.awaitNanos(BETWEEN_LOCK_CHECKS_NANOS) <= 0 && isBlockedByWaitingFiber()) {
+                    loop.blocked.add(this);
+                    return;
+                }
+            }
+            loop.blocked.remove(this);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    boolean isBlockedByWaitingFiber() {
+        Thread own = thread;
+        if (own == null || own.getState() == Thread.State.RUNNABLE) {
+            return false;
+        }
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(own.getId());
+        return info != null
+                && !loop.lock.hasQueuedThread(own)
+                && (loop.parked.containsKey(info.getLockOwnerId())
+                        || info.getLockOwnerId() == Thread.currentThread().getId());
+    }
+
+    @Override
+    void yieldUntil(CompletableFuture<?> until, boolean isReplayable) {
+        mayContinue = isReplayable
+                ? () -> loop.isClosed() || (until.isDone() && process.isAlive())
+                : () -> until.isDone() || isInterrupted || !process.isAlive();
+        loop.parked.put(Thread.currentThread().getId(), this);
+        endTurn();
+        loop.whenDone(until, this::wake);
+        while (!hasTurn) {
+            turnChanged.awaitUninterruptibly();
+        }
+        loop.parked.remove(Thread.currentThread().getId());
+    }
+
+    @Override
+    void wake() {
+        if (mayContinue != null && mayContinue.getAsBoolean()) {
+            mayContinue = null;
+            loop.start(this);
+        }
+    }
+}
