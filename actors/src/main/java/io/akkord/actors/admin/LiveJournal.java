@@ -8,10 +8,12 @@ import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import akka.stream.javadsl.Sink;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
+import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.JournalBackend;
 import java.util.ArrayList;
@@ -19,9 +21,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 
 /** Reads the journal of a running coordinator, beside those who write it. For any thread. */
-record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
+public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
 
     /** Half of what a message may have. */
     private static final int PAGE_BYTES = 256 * 1024;
@@ -100,5 +103,10 @@ record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
                 .currentEventsByPersistenceId(history, from, to)
                 .take(most)
                 .runWith(Sink.seq(), system);
+    }
+
+    /** Gives the time of a graph's first event, or 0 if that cannot be read. */
+    public void readBeginning(GraphId graph, LongConsumer wallMillis) {
+        beganMillis(GraphHistories.idOf(graph)).exceptionally(unreadable -> 0L).thenAccept(wallMillis::accept);
     }
 }

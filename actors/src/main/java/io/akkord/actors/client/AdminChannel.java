@@ -17,6 +17,7 @@ import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,11 +34,11 @@ final class AdminChannel implements OperatorChannel {
     private static final Duration TRY = Duration.ofSeconds(20);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final GatewayClient gateway;
+    private final ActorGatewayClient gateway;
 
     private volatile @Nullable ActorRef<AdminCommand> endpoint;
 
-    AdminChannel(GatewayClient gateway) {
+    AdminChannel(ActorGatewayClient gateway) {
         this.gateway = gateway;
     }
 
@@ -59,9 +60,9 @@ final class AdminChannel implements OperatorChannel {
         throw gateway.unavailable(PATIENCE);
     }
 
-    private static void pause() {
+    private void pause() {
         CompletableFuture<Void> pause = new CompletableFuture<>();
-        GatewayClient.later(() -> pause.complete(null));
+        gateway.later(() -> pause.complete(null));
         Results.await(pause);
     }
 

@@ -4,6 +4,8 @@ import io.akkord.api.Results;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.CodePart;
 import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.execution.client.GatewayClient;
+import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.code.CodeFile;
 import io.akkord.execution.code.CodeStore;

@@ -23,6 +23,9 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.client.GraphRequests;
+import io.akkord.execution.client.GraphSearch;
+import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
@@ -40,11 +43,11 @@ final class GatewayAdmin implements ClusterAdmin {
     /** So many supervisors are asked, and perhaps started, at a time. */
     private static final int AT_A_TIME = 32;
 
-    private final GatewayClient gateway;
+    private final ActorGatewayClient gateway;
     private final TransferClient transfer;
     private final AdminChannel channel;
 
-    GatewayAdmin(GatewayClient gateway, TransferClient transfer) {
+    GatewayAdmin(ActorGatewayClient gateway, TransferClient transfer) {
         this.gateway = gateway;
         this.transfer = transfer;
         this.channel = new AdminChannel(gateway);
@@ -206,7 +209,7 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     /** See {@link ClusterSession#askToLeave}; coordinators of all releases answer it. */
-    static CompletionStage<Optional<List<String>>> askToLeave(GatewayClient gateway, String node) {
+    static CompletionStage<Optional<List<String>>> askToLeave(ActorGatewayClient gateway, String node) {
         return gateway.askGateway(client -> new GatewayCommand.AskToLeave(node, client), Duration.ofSeconds(5))
                 .thenApply(reply -> {
                     if (reply instanceof ClientReply.NodeUnknown unknown) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The way to the cluster's arbiter by its gateways. Replies come to an actor, which each actor system of the session gets anew. */
 final class GatewayChannel implements ArbiterChannel {
 
-    private final GatewayClient gateway;
+    private final ActorGatewayClient gateway;
     private final String name = UUID.randomUUID().toString();
 
     /** The classic one: typed systems of one name are equal. */
@@ -29,12 +29,12 @@ final class GatewayChannel implements ArbiterChannel {
     private @Nullable Recipient<ClientReply> address;
     private Runnable avoid = () -> {};
 
-    private GatewayChannel(GatewayClient gateway) {
+    private GatewayChannel(ActorGatewayClient gateway) {
         this.gateway = gateway;
     }
 
     /** A client with a lease of its own, named so that a coordinator on this machine can tell when its process is gone. */
-    static CoordinationClient client(GatewayClient gateway) {
+    static CoordinationClient client(ActorGatewayClient gateway) {
         GatewayChannel channel = new GatewayChannel(gateway);
         return new CoordinationClient(WorkerIdentity.ofThisProcess(0) + "-" + channel.name, channel);
     }

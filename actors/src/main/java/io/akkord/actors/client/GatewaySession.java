@@ -6,24 +6,12 @@ import akka.actor.typed.ActorSystem;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.Coordination;
-import io.akkord.api.Graph;
-import io.akkord.api.GraphFilter;
-import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
-import io.akkord.api.GraphOptions;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.OpenGraph;
-import io.akkord.api.Results;
-import io.akkord.api.Schedule;
 import io.akkord.api.Session;
-import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.core.access.Pass;
-import io.akkord.core.await.OutsideValues;
-import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
@@ -33,27 +21,27 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.client.ClientSession;
+import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.code.ProgramOrigin;
 import io.akkord.execution.coordination.CoordinationClient;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** A session through the gateways of a cluster; the same from inside and from outside. */
-public final class GatewaySession implements ClusterSession, RuntimeSession {
+public final class GatewaySession extends ClientSession implements ClusterSession {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -62,13 +50,13 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     /** A long journal takes a while to read. */
     private static final Duration EXPLAIN_TRY = Duration.ofSeconds(30);
 
-    private final GatewayClient gateway;
+    private final ActorGatewayClient gateway;
 
     /** Asks for tasks: a workflow waits for a coordinator, however long that is away. */
-    private final GatewayClient patient;
+    private final ActorGatewayClient patient;
 
     /** Holds the locks and places of this process. */
-    private final GatewayClient coordinating;
+    private final ActorGatewayClient coordinating;
 
     private final TransferClient transfer;
     private final ValueCodec codec;
@@ -76,18 +64,20 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     /** Gives an encoder for a graph of at most the given version. */
     private volatile IntFunction<ValueEncoder> encoders;
 
-    private final GraphStarter graphs;
-    private final GraphRequests requests;
     private final BooleanSupplier isInTask;
 
     /** The clients of a session; a node's own session shares them with those of its tasks. */
-    private record Clients(GatewayClient asking, GatewayClient patient, GatewayClient coordinating) {
-        Clients(GatewayClient own, GatewayClient patient) {
+    private record Clients(ActorGatewayClient asking, ActorGatewayClient patient, ActorGatewayClient coordinating) {
+        Clients(ActorGatewayClient own, ActorGatewayClient patient) {
             this(own, patient, own);
         }
     }
 
     private GatewaySession(Clients clients, TransferClient transfer, ValueCodec codec, BooleanSupplier isInTask) {
+        super(
+                clients.asking(),
+                (at, values) -> transfer.fetch(at.host(), at.port(), at.graph(), at.task(), Intake.value(values)),
+                codec);
         this.gateway = clients.asking();
         this.patient = clients.patient();
         this.coordinating = clients.coordinating();
@@ -95,14 +85,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         this.transfer = transfer;
         this.codec = codec;
         this.encoders = atMost -> encoder(ProgramCode.NONE, atMost);
-        Submitter submitter = new Submitter(gateway);
-        this.graphs = new GraphStarter(
-                gateway,
-                codec,
-                atMost -> encoders.apply(atMost),
-                new ResultFetcher(gateway, transfer, codec),
-                submitter);
-        this.requests = new GraphRequests(this, gateway, submitter);
+
         this.isInTask = isInTask;
     }
 
@@ -122,8 +105,8 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     public static GatewaySession inside(
             ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Handshake handshake, BooleanSupplier isInTask) {
         Clients clients = new Clients(
-                new GatewayClient(system, List.of(gateway), PATIENCE),
-                new GatewayClient(system, List.of(gateway), FOR_EVER));
+                new ActorGatewayClient(system, List.of(gateway), PATIENCE),
+                new ActorGatewayClient(system, List.of(gateway), FOR_EVER));
         return new GatewaySession(clients, handshake, isInTask);
     }
 
@@ -139,7 +122,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         List<ActorRef<GatewayCommand>> gateways = new ArrayList<>();
         paths.forEach(path -> gateways.add(resolver.resolveActorRef(path)));
         DirectConnections.get(system).listen(handshake);
-        GatewayClient client = new GatewayClient(system, gateways, PATIENCE, pass);
+        ActorGatewayClient client = new ActorGatewayClient(system, gateways, PATIENCE, pass);
         GatewaySession session = new GatewaySession(new Clients(client, client), handshake, () -> false);
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
@@ -163,7 +146,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         if (!supports(ClusterFeature.CODE_DOWNLOAD)) {
             return this;
         }
-        ProgramCode program = graphs.programOf(graph.value());
+        ProgramCode program = programOf(graph);
         GatewaySession view =
                 new GatewaySession(new Clients(gateway, patient, coordinating), transfer, codec, isInTask);
         view.encoders = atMost -> encoder(program, atMost);
@@ -172,18 +155,18 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     @Override
     public ClusterSession onBehalfOf(Pass pass) {
-        GatewayClient client = gateway.onBehalfOf(pass);
+        ActorGatewayClient client = gateway.onBehalfOf(pass);
         return new GatewaySession(new Clients(client, client), transfer, codec, () -> false);
     }
 
-    private OperationEncoder encoder() {
-        return encoder(ProgramCode.NONE, ClusterVersion.NEWEST);
+    @Override
+    protected ValueEncoder graphEncoder(int atMost) {
+        return encoders.apply(atMost);
     }
 
-    /** An encoder of the formats that the cluster allows now. */
-    private OperationEncoder encoder(ProgramCode program, int atMost) {
-        int known = Math.min(atMost, Results.await(gateway.version().current()));
-        return new OperationEncoder(codec.forCluster(known), program.reading(known), gateway.version());
+    @Override
+    protected boolean isInTask() {
+        return isInTask.getAsBoolean();
     }
 
     /** The node has another actor system, and a gateway there: everything that was begun goes on by that one. */
@@ -192,87 +175,9 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         patient.moveTo(system, List.of(other));
     }
 
-    /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
-    @Override
-    public <T> T compute(Task<T> task) {
-        return inOwnGraph(own -> own.compute(task), () -> graphs.compute(task));
-    }
-
-    private <T> T inOwnGraph(Function<Session, T> call, Supplier<T> otherwise) {
-        if (!isInTask.getAsBoolean()) {
-            return otherwise.get();
-        }
-        try {
-            return call.apply(Session.current());
-        } catch (GraphRejectedException unfit) {
-            return otherwise.get();
-        }
-    }
-
-    @Override
-    public <T> T compute(Task<T> task, Duration limit) {
-        long began = System.nanoTime();
-        return inOwnGraph(own -> own.compute(task, limit), () -> graphs.compute(task, limit, began));
-    }
-
-    @Override
-    public <T> List<T> compute(List<Task<T>> tasks) {
-        return compute(Task.gather(tasks));
-    }
-
-    @Override
-    public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        return graphs.submit(task, options);
-    }
-
-    @Override
-    public GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
-        return graphs.submit(graph, options);
-    }
-
-    @Override
-    public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return graphs.attach(id);
-    }
-
-    @Override
-    public OpenGraph open(GraphOptions options) {
-        return graphs.open(options);
-    }
-
-    @Override
-    public void delete(GraphId graph) {
-        requests.delete(graph);
-    }
-
-    @Override
-    public void signal(GraphId graph, String name, Object value) {
-        requests.signal(graph, GraphNames.unique(), name, value, encoder());
-    }
-
-    @Override
-    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
-        requests.signal(graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder());
-    }
-
-    @Override
-    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        return requests.schedule(name, times, ScheduleState.compile(run, encoders.apply(ClusterVersion.NEWEST)));
-    }
-
-    @Override
-    public <T> Task<T> scatter(T value) {
-        return requests.scatter(value, encoder());
-    }
-
-    @Override
-    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
-        return UserFuture.of(new GraphSearch(gateway, filter).behind(""));
-    }
-
     @Override
     public CompletionStage<List<GraphStatus>> recentGraphs() {
-        return UserFuture.of(gateway.askGateway(GatewayCommand.ListAll::new, Duration.ofSeconds(5))
+        return gateway.forUser(gateway.askGateway(GatewayCommand.ListAll::new, Duration.ofSeconds(5))
                 .thenApply(reply -> {
                     if (reply instanceof ClientReply.Graphs graphs) {
                         return graphs.graphs();
@@ -293,7 +198,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     @Override
     public CompletionStage<Explanation> explain(GraphId graph, String task) {
-        return UserFuture.of(ResultFetcher.withKey(
+        return gateway.forUser(ResultFetcher.withKey(
                         task,
                         () -> gateway.ask(
                                 graph.value(), client -> new GraphCommand.ExplainTask(task, client), EXPLAIN_TRY))
@@ -314,7 +219,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     /** For the permits of this node's worker: it goes on when the session is closed. */
     public CoordinationClient newCoordinationClient() {
-        return GatewayChannel.client(gateway);
+        return gateway.newCoordinationClient();
     }
 
     @Override
@@ -334,7 +239,7 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
 
     @Override
     public CompletionStage<Void> endCalls() {
-        return graphs.endCalls();
+        return cancelCalls();
     }
 
     @Override
@@ -342,15 +247,5 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         gateway.close();
         patient.close();
         transfer.close();
-    }
-
-    @Override
-    public Session unrecorded() {
-        return this;
-    }
-
-    @Override
-    public boolean supports(ClusterFeature feature) {
-        return Results.await(gateway.version().supports(feature));
     }
 }

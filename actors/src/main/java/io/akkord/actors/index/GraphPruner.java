@@ -5,7 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;

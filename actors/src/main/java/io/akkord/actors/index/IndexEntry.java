@@ -2,7 +2,7 @@ package io.akkord.actors.index;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.Backlog;
-import io.akkord.actors.inline.InlineResults;
+import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.serialization.Replies;
@@ -144,7 +144,7 @@ public final class IndexEntry {
             GraphView state,
             ChainPosition head,
             GraphPruner pruner,
-            InlineResults inline) {
+            JournalInlineResults inline) {
         CompletableFuture<GraphPruner.Outcome> outcome = pruning;
         pruning = null;
         if (outcome != null) {
@@ -179,13 +179,13 @@ public final class IndexEntry {
     }
 
     private static CompletionStage<Map<Integer, byte[]>> values(
-            Collection<TaskResult.InJournal> places, InlineResults inline) {
+            Collection<TaskResult.InJournal> places, JournalInlineResults inline) {
         return inline.read(
                         places.stream().mapToInt(TaskResult.InJournal::task).toArray(),
                         places.stream()
                                 .mapToLong(TaskResult.InJournal::eventNumber)
                                 .toArray())
-                .thenApply(InlineResults.Values::byTask);
+                .thenApply(JournalInlineResults.Values::byTask);
     }
 
     /** Asks when a command comes first, and takes the answer when the backlog hands that command over again. */

@@ -5,7 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
-import io.akkord.actors.admin.GraphReports;
+import io.akkord.actors.admin.LiveJournal;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
@@ -163,7 +163,11 @@ public final class RestingSupervisor {
     private void answer(GraphCommand question, RestingGraph graph) {
         GraphSummary summary = graph.summary(Addresses.of(system), node.pause().get());
         if (question instanceof GraphCommand.DescribeGraph describe) {
-            GraphReports.describe(system, node.settings().storage().backend(), summary, describe.replyTo());
+            new LiveJournal(system, node.settings().storage().backend())
+                    .readBeginning(
+                            id,
+                            millis -> Replies.send(
+                                    describe.replyTo(), new ClientReply.Described(summary.submittedAt(millis))));
         } else if (question instanceof GraphCommand.GetListing get) {
             Replies.send(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
         } else if (question instanceof GraphCommand.GetStatus get) {

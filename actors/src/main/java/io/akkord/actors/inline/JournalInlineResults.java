@@ -31,7 +31,9 @@ import java.util.stream.Collectors;
  * is kept: neighbouring results are mostly asked for one after the other, and that of a small graph as soon as it is
  * recorded. For the supervisor's thread.
  */
-public final class JournalInlineResults implements InlineResults {
+public final class JournalInlineResults {
+    /** Encoded results by task. */
+    public record Values(Map<Integer, byte[]> byTask) {}
 
     /** Events whose results are kept, each at most a megabyte. */
     private static final int KEPT_EVENTS = 16;
@@ -73,7 +75,6 @@ public final class JournalInlineResults implements InlineResults {
         this.journal = journal;
     }
 
-    @Override
     public CompletionStage<Values> read(int[] tasks, long[] eventNumbers) {
         long[] events = Arrays.stream(eventNumbers).sorted().distinct().toArray();
         kept.values().removeIf(CompletableFuture::isCompletedExceptionally);
@@ -139,14 +140,12 @@ public final class JournalInlineResults implements InlineResults {
         return all;
     }
 
-    @Override
     public Optional<byte[]> recent(int task, long eventNumber) {
         Map<Integer, byte[]> found = new HashMap<>();
         recent.getOrDefault(eventNumber, InlineBatch.NONE).collect(Set.of(task), found);
         return Optional.ofNullable(found.get(task));
     }
 
-    @Override
     public void recorded(List<GraphEvent> events, long firstNumber) {
         for (int i = 0; i < events.size(); i++) {
             InlineBatch batch = InlineBatch.of(events.get(i));

@@ -10,6 +10,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.requests.UsageMeter;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.trace.GraphSpans;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** What one supervisor tells of its graph: the facts that it has recorded, and from time to time where the tasks stand. */
 public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
-    static final int TASKS_A_SECOND = 250_000;
+    private static final int TASKS_A_SECOND = UsageMeter.TASKS_A_SECOND;
 
     /** What the next supervisor of the graph needs in order not to take long tasks for new ones. */
     record Estimate(WorkSurvey survey, long movedNanos) {}

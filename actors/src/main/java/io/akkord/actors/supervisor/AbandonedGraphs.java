@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.core.supervisor.host.Resumption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Belongs to a node and outlives its actor systems, each of which reads the journal anew. Safe for use by several threads.
  */
-public final class AbandonedGraphs {
+public final class AbandonedGraphs implements Resumption {
 
     /** Why such a graph does not go on. */
     static final String PAUSE =
@@ -67,21 +68,21 @@ public final class AbandonedGraphs {
         return wait && (waiting == null ? !wanted.contains(graph) : waiting.contains(graph));
     }
 
-    /** Why an unfinished graph does not go on by itself; empty if it does. */
+    @Override
     public Optional<String> pauseOf(String graph) {
         return isWaiting(graph) ? Optional.of(PAUSE) : Optional.empty();
     }
 
-    /** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
-    synchronized void begins(String graph) {
+    @Override
+    public synchronized void begins(String graph) {
         if (wait && waiting == null) {
             own.add(graph);
             wanted.add(graph);
         }
     }
 
-    /** From now on the graph is this program's. */
-    synchronized void want(String graph) {
+    @Override
+    public synchronized void want(String graph) {
         if (waiting == null) {
             wanted.add(graph);
         } else {

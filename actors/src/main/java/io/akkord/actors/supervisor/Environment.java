@@ -1,17 +1,18 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.entity.UncommittedEvents;
-import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.api.GraphId;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.host.IdleSupervisorRetention;
+import io.akkord.core.supervisor.host.SupervisorSettings;
 import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.value.ValueCodec;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +48,16 @@ public record Environment(
         CheckpointOperations chores,
         GraphPruner pruner) {
 
-    /** When the journal of a graph is cut. */
-    CompactionRule compaction(GraphId id) {
-        return id.isTransient()
-                ? CompactionRule.NEVER
-                : new CompactionRule(settings.coordinator().keepEvents());
+    SupervisorSettings supervising(String node) {
+        return new SupervisorSettings(
+                node,
+                transferHost,
+                transferPort,
+                scheduling(),
+                new CompactionRule(settings.coordinator().keepEvents()),
+                settings.coordinator().clientLease(),
+                lingering,
+                settings.access().users());
     }
 
     /** The node's settings, as the core takes them. */

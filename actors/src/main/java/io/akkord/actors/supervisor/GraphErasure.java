@@ -2,8 +2,8 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.entity.HistoryEraser;
-import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
@@ -24,6 +24,7 @@ import java.util.List;
  * supervisor's thread.
  */
 final class GraphErasure {
+    private record Erased(boolean success) implements GraphCommand.Local {}
 
     private final ActorContext<GraphCommand> context;
     private final GraphId id;
@@ -62,7 +63,7 @@ final class GraphErasure {
         // The last event tells the next graph of the name which epoch workers may still know.
         leavesNoEvent = !Stragglers.mayHoldGraph(state);
         long retiring = Stragglers.mayExist(state) ? state.life() : 0;
-        ActorRef<Boolean> told = context.messageAdapter(Boolean.class, SupervisorMessage.Erased::new);
+        ActorRef<Boolean> told = context.messageAdapter(Boolean.class, Erased::new);
         long last = journal.head().number();
         HistoryEraser.Order order = new HistoryEraser.Order(
                 GraphSupervisor.persistenceId(id.value()).id(), last, last - 1, () -> {
@@ -77,14 +78,14 @@ final class GraphErasure {
         if (command instanceof GraphCommand.PruneGraph prune) {
             waiting.add(ActorRecipient.refOf(prune.replyTo()));
         }
-        if (command instanceof SupervisorMessage.Erased erased && erased.success()) {
+        if (command instanceof Erased erased && erased.success()) {
             journal.forgetMark();
             lives.erased(id.value(), epoch);
             entry.erased(journal.head().number(), leavesNoEvent);
             context.getLog().info("graph {} was deleted", id);
             tellGone();
         }
-        return command instanceof SupervisorMessage.Erased;
+        return command instanceof Erased;
     }
 
     /** Workers may not have forgotten a graph of this name that was deleted a moment ago, so the next one has later epochs. */

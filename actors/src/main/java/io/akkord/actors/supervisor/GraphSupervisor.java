@@ -24,7 +24,6 @@ import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.entity.Snapshots;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
-import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.JournalMeter;
@@ -37,6 +36,8 @@ import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.UnrecordableEvent;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.SupervisorMessage;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
@@ -72,11 +73,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final IndexEntry entry;
     private final Snapshots snapshots;
 
-    private final InlineResults inline;
+    private final JournalInlineResults inline;
     private final JournalMeter meter;
     private final RecoveryCheck check;
-    private @Nullable SupervisorShell shell;
-    private @Nullable CommitGate gate;
+    private @Nullable ActorSupervisorHost host;
     private Optional<Damage> damage = Optional.empty();
 
     /** The state includes events that the journal will never have, so no snapshot may be taken of it. */
@@ -193,12 +193,12 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                         new ClientReply.Damaged(damage.get().toString()));
                 return Effect().none();
             }
-            return shell == null || gate == null ? Effect().stop() : atGate(shell, gate, state, command);
+            return host == null ? Effect().stop() : atGate(host.supervisor(), state, command);
         };
     }
 
     private void rest(GraphState state) {
-        if (shell != null && !erasure.isBegun() && !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
+        if (host != null && !erasure.isBegun() && !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
             entry.rest(state.view(), journal.head().number());
         }
     }
@@ -216,9 +216,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         return Effect().stop();
     }
 
-    private Effect<GraphEvent, GraphState> onPrune(
-            SupervisorShell live, GraphState state, GraphCommand.PruneGraph prune) {
-        if (!live.isBegun()) {
+    private Effect<GraphEvent, GraphState> onPrune(Supervisor live, GraphState state, GraphCommand.PruneGraph prune) {
+        if (!live.scheduler().isBegun()) {
             erasure.dropState();
             erasure.tellGone(ActorRecipient.refOf(prune.replyTo()));
             return Effect().none();
@@ -247,7 +246,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         });
     }
 
-    private Effect<GraphEvent, GraphState> record(SupervisorShell live, Decision decision, Consumer<GraphState> then) {
+    private Effect<GraphEvent, GraphState> record(Supervisor live, Decision decision, Consumer<GraphState> then) {
         List<GraphEvent> events = decision.events();
         for (int index = 0; index < events.size(); index++) {
             try {
@@ -260,10 +259,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     }
 
     /** No instruction is carried out. As after a crash, the next life tells workers, clients and the catalogue of the end. */
-    private Effect<GraphEvent, GraphState> abandon(SupervisorShell live, UnrecordableEvent event, Exception cause) {
+    private Effect<GraphEvent, GraphState> abandon(Supervisor live, UnrecordableEvent event, Exception cause) {
         context.getLog().error("graph {}: {}", id, event.message(), cause);
         abandoned = true;
-        List<GraphEvent> instead = event.replacement(live.isEnded(), System.currentTimeMillis());
+        List<GraphEvent> instead = event.replacement(live.scheduler().isEnded(), System.currentTimeMillis());
         return persist(instead, recorded -> environment.lives().ends(id.value()))
                 .thenStop();
     }
@@ -274,52 +273,42 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         return Effect().persist(events).thenRun(recorded -> {
             meter.committed();
             journal.committed();
-            Objects.requireNonNull(gate).committed(events);
+            Objects.requireNonNull(host).supervisor().committed(events);
             then.accept(recorded);
             backlog.end();
         });
     }
 
-    private Effect<GraphEvent, GraphState> atGate(
-            SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
-        if (!commits.admits(command) && commits.mayCommit()) {
-            backlog.putBack(List.of(command));
-            return commit(live, commits.withHeld(live.decide()));
+    private Effect<GraphEvent, GraphState> atGate(Supervisor live, GraphState state, GraphCommand command) {
+        Optional<Decision> required = live.commitRequiredBy(command);
+        if (required.isEmpty()) {
+            return onCommand(live, state, command);
         }
-        return command instanceof CommitGate.Due ? Effect().none() : onCommand(live, commits, state, command);
+        backlog.putBack(List.of(command));
+        return commit(live, required.get());
     }
 
-    private Effect<GraphEvent, GraphState> onCommand(
-            SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
+    private Effect<GraphEvent, GraphState> onCommand(Supervisor live, GraphState state, GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
             return onPrune(live, state, prune);
         }
-        if (command instanceof GraphCommand.WakeGraph && !live.isBegun()) {
+        if (command instanceof GraphCommand.WakeGraph && !live.scheduler().isBegun()) {
             erasure.dropState();
         }
-        IndexEntry.Step step = live.isBegun() ? IndexEntry.Step.GO_ON : entry.beforeBeginning(command);
+        IndexEntry.Step step = live.scheduler().isBegun() ? IndexEntry.Step.GO_ON : entry.beforeBeginning(command);
         if (step != IndexEntry.Step.GO_ON) {
             return instead(step);
         }
-        SupervisorShell.Outcome outcome = live.onMessage(command);
-        if (outcome == SupervisorShell.Outcome.UNHANDLED) {
-            return Effect().unhandled();
-        }
-        if (outcome == SupervisorShell.Outcome.NOTHING) {
-            return Effect().none();
-        }
-        if (outcome == SupervisorShell.Outcome.OUTLIVED) {
-            return Effect().stop();
-        }
-        Decision decision = live.decide();
-        if (!live.owesAnswer() && commits.holds(decision)) {
-            live.instruct(decision);
-            return Effect().none();
-        }
-        return commit(live, commits.withHeld(decision));
+        return switch (live.receive(command)) {
+            case NOTHING -> Effect().none();
+            case UNHANDLED -> Effect().unhandled();
+            case STOP -> Effect().stop();
+            case DECIDE -> live.decide().map(decision -> commit(live, decision)).orElseGet(() -> Effect()
+                    .none());
+        };
     }
 
-    private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision decision) {
+    private Effect<GraphEvent, GraphState> commit(Supervisor live, Decision decision) {
         if (decision.events().isEmpty()) {
             live.carryOut(decision);
             return Effect().none();
@@ -346,7 +335,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     @Override
     public EventHandler<GraphState, GraphEvent> eventHandler() {
         return (state, event) -> {
-            if (shell == null) {
+            if (host == null) {
                 state.apply(event);
             }
             return state;
@@ -366,7 +355,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 .build();
     }
 
-    /** If it starts no shell and finds no damage, the next command ends this life, and the one after it begins another. */
+    /** If it starts no supervisor and finds no damage, the next command ends this life, and the one after it begins another. */
     private void onRecovered(GraphState state) {
         backlog.end();
         meter.replayed();
@@ -374,7 +363,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
         if (!check.isDoubtful()) {
             continueFrom(state, finding);
-            if (gate == null) {
+            if (host == null) {
                 environment.uncommitted().abandon(id);
             }
         }
@@ -395,20 +384,24 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
             erasure.continueEpochs(state);
             environment.lives().lives(id.value(), state.epoch());
-            gate = new CommitGate(context, environment, id, state, journal, inline);
-            shell = new SupervisorShell(context, timers, environment, id, state, inline);
-            check.tellLoss(shell, state.epoch(), latest);
-            shell.start();
+            host = new ActorSupervisorHost(
+                    context,
+                    timers,
+                    environment,
+                    id,
+                    state,
+                    new JournaledHistory(context, environment, id, inline),
+                    new HeldEventKeeper(context, environment.uncommitted(), id, journal));
+            check.tellLoss(host.supervisor(), state.epoch(), latest);
+            host.supervisor().start();
         });
     }
 
     private void onStopped() {
-        if (shell != null) {
-            shell.stop();
+        if (host != null) {
+            host.stop();
         }
-        if (gate != null) {
-            gate.stop();
-        }
+
         meter.stop();
         journal.close();
     }

@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.api.GraphId;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;
@@ -41,7 +42,7 @@ record RecoveryCheck(
     }
 
     /** Whoever knows a later epoch than the journal, which has every epoch before anybody hears of it, knows of a loss. */
-    void tellLoss(SupervisorShell live, long recorded, long latest) {
+    void tellLoss(Supervisor live, long recorded, long latest) {
         Optional<KnownEnds.Loss> loss = journal.loss();
         // A history of which nothing is left may have been pruned on another node.
         if ((loss.isPresent() && journal.head().number() > 0) || latest > recorded) {

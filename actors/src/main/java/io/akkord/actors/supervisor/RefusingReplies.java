@@ -6,6 +6,7 @@ import io.akkord.actors.serialization.Replies;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.host.SupervisorMessage;
 import java.time.Duration;
 
 /** Answers every client command with the same reply. */

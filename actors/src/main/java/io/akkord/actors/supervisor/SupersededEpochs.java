@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.api.GraphId;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.store.GraphHistories;
 import java.time.Duration;

@@ -7,16 +7,17 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.akkord.actors.errand.CheckpointOperations;
-import io.akkord.actors.inline.InlineResults;
-import io.akkord.actors.inline.MemoryInlineResults;
+import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.name.Stragglers;
 import io.akkord.core.protocol.GraphCommand;
-import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.HeldEvents;
+import io.akkord.core.supervisor.host.SupervisorMessage;
+import io.akkord.core.supervisor.host.UnjournaledHistory;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.checkpoint.TransientNotes;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -25,14 +26,13 @@ import java.util.List;
 /** The actor of one graph of durability none: the same decisions, recorded nowhere. */
 public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
-    private final SupervisorShell shell;
+    private final ActorSupervisorHost host;
     private final GraphId id;
     private final GraphState state = new GraphState();
     private final CheckpointOperations chores;
     private final TransientNotes notes;
-    private final InlineResults inline = new MemoryInlineResults();
+
     private boolean noted;
-    private long events;
 
     private TransientSupervisor(
             ActorContext<GraphCommand> context,
@@ -44,8 +44,9 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
         NodeSettings.Storage storage = environment.settings().storage();
         chores = environment.chores();
         notes = new TransientNotes(HighWaterMark.directoryBeside(storage.journal()));
-        shell = new SupervisorShell(context, timers, environment, id, state, inline);
-        shell.start();
+        host = new ActorSupervisorHost(
+                context, timers, environment, id, state, new UnjournaledHistory(), HeldEvents.NONE);
+        host.supervisor().start();
     }
 
     public static Behavior<GraphCommand> create(String graphId, Environment environment) {
@@ -64,7 +65,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
     /** Nobody else knows of its large outputs, which are files. They are gone before the id can begin again. */
     private Behavior<GraphCommand> onPostStop() {
-        shell.stop();
+        host.stop();
         boolean wasNoted = noted;
         long retiring = Stragglers.mayExist(state.view()) ? state.view().life() : 0;
         chores.tidy(id, () -> {
@@ -99,16 +100,17 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     }
 
     private Behavior<GraphCommand> onCommand(GraphCommand command) {
-        SupervisorShell.Outcome outcome = shell.onMessage(command);
-        if (outcome == SupervisorShell.Outcome.UNHANDLED) {
+        Supervisor supervisor = host.supervisor();
+        Supervisor.Outcome outcome = supervisor.receive(command);
+        if (outcome == Supervisor.Outcome.UNHANDLED) {
             return Behaviors.unhandled();
         }
-        if (outcome == SupervisorShell.Outcome.DECIDE) {
-            Decision decision = shell.decide();
-            inline.recorded(decision.events(), events + 1);
-            note(decision.events());
-            events += decision.events().size();
-            shell.carryOut(decision);
+        if (outcome == Supervisor.Outcome.DECIDE) {
+            supervisor.decide().ifPresent(decision -> {
+                supervisor.committed(decision.events());
+                note(decision.events());
+                supervisor.carryOut(decision);
+            });
         }
         return this;
     }

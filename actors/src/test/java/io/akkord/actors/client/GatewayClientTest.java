@@ -85,7 +85,7 @@ class GatewayClientTest {
     void aGatewayThatEndedInGoodOrderAndStartedAnewAnswersAgain() {
         ActorRef<GatewayCommand> gateway =
                 ActorRefResolver.get(outside).resolveActorRef("akka://akkord@127.0.0.1:" + port + "/system/" + GATEWAY);
-        try (GatewayClient client = new GatewayClient(outside, List.of(gateway), LONG)) {
+        try (ActorGatewayClient client = new ActorGatewayClient(outside, List.of(gateway), LONG)) {
             ActorSystem<Void> first = coordinator("first");
             assertThat(Patience.get(client.ask("g", GraphCommand.GetStatus::new)))
                     .isEqualTo(new ClientReply.Refused("first"));

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.execution.client.KnownVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -31,8 +32,8 @@ class KnownVersionTest {
         node.terminate();
     }
 
-    private GatewayClient client(Duration patience) {
-        return new GatewayClient(node, List.of(node.ignoreRef()), patience);
+    private ActorGatewayClient client(Duration patience) {
+        return new ActorGatewayClient(node, List.of(node.ignoreRef()), patience);
     }
 
     private void announce(String actor) {
@@ -70,7 +71,7 @@ class KnownVersionTest {
 
     @Test
     void closingTheSessionEndsTheWait() {
-        GatewayClient client = client(Duration.ofDays(1));
+        ActorGatewayClient client = client(Duration.ofDays(1));
         CompletionStage<Integer> waiting = client.version().current();
 
         client.close();

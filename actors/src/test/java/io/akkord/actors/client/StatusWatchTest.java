@@ -11,6 +11,7 @@ import io.akkord.actors.node.Patience;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.execution.client.StatusWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ class StatusWatchTest {
                 }),
                 "gateway",
                 Props.empty());
-        GatewayClient client = new GatewayClient(system, List.of(gateway), Duration.ofSeconds(60));
+        ActorGatewayClient client = new ActorGatewayClient(system, List.of(gateway), Duration.ofSeconds(60));
         client.endWithSystem();
         CompletableFuture<AkkordException> lost = new CompletableFuture<>();
         StatusWatch.start(client, "graph", status -> {}, lost::complete);

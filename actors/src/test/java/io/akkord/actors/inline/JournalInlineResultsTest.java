@@ -38,7 +38,7 @@ class JournalInlineResultsTest {
 
     private boolean broken;
     private final Counting journal = new Counting();
-    private final InlineResults results = new JournalInlineResults(kit.system(), "graph|g", () -> journal);
+    private final JournalInlineResults results = new JournalInlineResults(kit.system(), "graph|g", () -> journal);
 
     /** Event n completes the tasks from 50 n on; each result is its task's number. */
     private final class Counting implements CurrentEventsByPersistenceIdQuery {
@@ -112,7 +112,7 @@ class JournalInlineResultsTest {
         kit.shutdownTestKit();
     }
 
-    private CompletionStage<InlineResults.Values> read(int... tasks) {
+    private CompletionStage<JournalInlineResults.Values> read(int... tasks) {
         long[] events = new long[tasks.length];
         for (int i = 0; i < tasks.length; i++) {
             events[i] = tasks[i] / TASKS_AN_EVENT;
@@ -120,7 +120,7 @@ class JournalInlineResultsTest {
         return results.read(tasks, events);
     }
 
-    private static void assertHas(CompletionStage<InlineResults.Values> stage, int... tasks) {
+    private static void assertHas(CompletionStage<JournalInlineResults.Values> stage, int... tasks) {
         Map<Integer, byte[]> found = Patience.get(stage).byTask();
         assertThat(found).hasSize(tasks.length);
         for (int task : tasks) {
@@ -130,7 +130,7 @@ class JournalInlineResultsTest {
 
     @Test
     void aThousandNeighboursAreReadEventByEventAndEachEventOnce() {
-        List<CompletionStage<InlineResults.Values>> stages = new ArrayList<>();
+        List<CompletionStage<JournalInlineResults.Values>> stages = new ArrayList<>();
         for (int task = 500; task < 1500; task++) {
             stages.add(read(task));
         }

@@ -2,16 +2,16 @@ package io.akkord.actors.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.entity.UncommittedEvents;
-import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Environment;
-import io.akkord.actors.supervisor.IdleSupervisorRetention;
 import io.akkord.actors.supervisor.SupersededEpochs;
 import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.store.GraphIndex;

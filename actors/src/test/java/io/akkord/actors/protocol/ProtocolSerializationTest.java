@@ -9,7 +9,6 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import io.akkord.actors.serialization.Replies;
-import io.akkord.actors.supervisor.SupervisorMessage;
 import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -17,6 +16,7 @@ import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.host.SupervisorMessage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +148,7 @@ class ProtocolSerializationTest {
 
     @Test
     void messagesThatStayOnTheNodeDoNotComeInFromOutside() {
-        SupervisorMessage.Tick local = new SupervisorMessage.Tick();
+        SupervisorMessage.Decide local = new SupervisorMessage.Decide();
         byte[] bytes = write(local);
         assertThatThrownBy(() -> read(bytes, manifest(local)))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -216,7 +216,7 @@ class ProtocolSerializationTest {
         for (String manifest : List.of(
                 "java.lang.String",
                 "javax.swing.JFrame",
-                "io.akkord.actors.supervisor.SupervisorMessage$Expire",
+                "io.akkord.core.supervisor.host.SupervisorMessage$Expire",
                 "io.akkord.actors.protocol.Nothing",
                 "io.akkord.core.protocol.GraphCommand$Local",
                 "io.akkord.core.protocol.GraphCommand[]",

@@ -10,7 +10,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.index.JournalIndex;
-import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
@@ -33,6 +32,8 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.IdleSupervisorRetention;
+import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.schema.EventSchema;
@@ -458,42 +459,24 @@ class SupervisorLifeTest {
                         : FishingOutcomes.continueAndIgnore());
     }
 
-    @Test
-    void aClientIsToldOfADamagedResultAndLeftToAskAgainWhenTheJournalIsAway() {
-        ActorRef<GraphCommand> supervisor = supervisor("unreadable", LONG, LONG);
-        TestProbe<ClientReply> away = kit.createTestProbe();
-        supervisor.tell(new SupervisorMessage.ResultUnreadable("no connection", false, ActorRecipient.of(away.ref())));
-        supervisor.tell(new SupervisorMessage.ResultUnreadable("a flipped bit", true, ActorRecipient.of(client.ref())));
-        answer(ClientReply.ResultMissing.class);
-        away.expectNoMessage(Duration.ZERO);
-    }
-
     private List<GraphCommand> everyMessage() {
         List<GraphCommand> all = new ArrayList<>(
                 RemoteMessages.graphCommands(ActorRecipient.of(client.ref()), ActorRecipient.of(catalogue.ref())));
         all.addAll(List.of(
                 new SupervisorMessage.Decide(),
-                new SupervisorMessage.Tick(),
-                new SupervisorMessage.Due(),
-                new SupervisorMessage.WorkersChanged(),
-                new SupervisorMessage.ErrandDone(() -> {}),
-                new SupervisorMessage.CatalogueAnswered(new CatalogueReply.Entered("g")),
-                new LocalWorkerFrame("w", 1, 2, 1, new Payload.Whole("x"), 0),
-                new SupervisorMessage.ResultRead(new InlineResults.Values(Map.of()), ActorRecipient.of(client.ref())),
-                new SupervisorMessage.ResultUnreadable("x", true, ActorRecipient.of(client.ref())),
-                new SupervisorMessage.InputsRead(0, new int[0], new InlineResults.Values(Map.of())),
-                new SupervisorMessage.InputsUnreadable(0, new int[] {1}, "x"),
-                new SupervisorMessage.CompactionRead(new InlineResults.Values(Map.of())),
-                new SupervisorMessage.CompactionUnreadable("x"),
-                new SupervisorMessage.SupplyAgain(0, new int[0])));
+                new SupervisorMessage.CommitDue(),
+                new SupervisorMessage.Action(() -> {}),
+                new SupervisorMessage.ExternalReply(() -> {}),
+                new LocalWorkerFrame("w", 1, 2, 1, new Payload.Whole("x"), 0)));
         return all;
     }
 
-    /** All but the one that ends it, and the one that only a supervisor hears which deletes its graph. */
+    /** All but the one that ends it. */
     private static List<Class<?>> protocol() {
         List<Class<?>> all = new ArrayList<>(RemoteMessages.records(GraphCommand.class));
         all.addAll(RemoteMessages.records(SupervisorMessage.class));
-        all.removeAll(List.of(SupervisorMessage.Expire.class, SupervisorMessage.Erased.class));
+        all.remove(SupervisorMessage.Expire.class);
+        all.add(LocalWorkerFrame.class);
         return all;
     }
 

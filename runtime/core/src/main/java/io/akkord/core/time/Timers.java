@@ -30,8 +30,15 @@ public interface Timers {
     /** Runs an action after a delay on the monotonic clock. */
     Timer after(Duration delay, Runnable action);
 
-    /** Runs an action at a time of the wall clock. Real clocks drift apart, so callers also check the time periodically. */
+    /**
+     * Runs an action at a time of the wall clock. Real clocks drift apart, so the action must check the time. By default it runs after
+     * an hour at the latest.
+     */
     default Timer at(long wallMillis, Runnable action) {
-        return after(Duration.ofMillis(Math.max(1, wallMillis - wallMillis())), action);
+        return after(
+                Duration.ofMillis(Math.max(
+                        1,
+                        Math.min(wallMillis - wallMillis(), Duration.ofHours(1).toMillis()))),
+                action);
     }
 }

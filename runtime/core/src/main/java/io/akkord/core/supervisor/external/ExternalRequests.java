@@ -1,0 +1,124 @@
+package io.akkord.core.supervisor.external;
+
+import io.akkord.api.Awaited;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Schedule;
+import io.akkord.core.await.WaitRules;
+import io.akkord.core.message.Failure;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.requests.HeldReplies;
+import io.akkord.core.supervisor.status.TaskResult;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Carries out the requests that one supervisor makes outside of its graph, and passes the replies to its core. */
+public final class ExternalRequests {
+
+    private final GraphContext graph;
+    private final GraphScheduler scheduler;
+    private final HeldReplies replies;
+    private final SignalIntake signals;
+    private final List<ResultImport> imports = new ArrayList<>();
+    private long lastNanos;
+
+    public ExternalRequests(GraphContext graph, HeldReplies replies) {
+        this.graph = graph;
+        this.scheduler = graph.scheduler();
+        this.replies = replies;
+        this.signals = new SignalIntake(graph, replies);
+        this.lastNanos = graph.nanos();
+    }
+
+    /** Takes a command; false if it is none of these. */
+    public boolean take(GraphCommand command) {
+        if (command instanceof GraphCommand.SignalPart part) {
+            signals.take(part);
+        } else if (command instanceof GraphCommand.SendSignal signal) {
+            signals.take(signal);
+        } else if (command instanceof GraphCommand.SetSchedule set) {
+            replies.acknowledgeUnless(schedule(set), set.replyTo());
+        } else if (command instanceof GraphCommand.GetStored get) {
+            stored(get.key()).ifPresent(get.replyTo()::tell);
+        } else {
+            return false;
+        }
+        lastNanos = graph.nanos();
+        return true;
+    }
+
+    /** Whether no command has come for so long, and no signal is on its way. */
+    public boolean isQuietFor(Duration time) {
+        return graph.nanos() - lastNanos >= time.toNanos() && !signals.isStoring();
+    }
+
+    private Optional<String> schedule(GraphCommand.SetSchedule set) {
+        try {
+            Schedule times = new Schedule(set.cron(), ZoneId.of(set.zone()));
+            return scheduler.runs().set(new GraphEvent.ScheduleSet(times, set.run(), graph.wallMillis()));
+        } catch (IllegalArgumentException | DateTimeException unknown) {
+            return Optional.of("the coordinator cannot read the schedule: " + unknown.getMessage());
+        }
+    }
+
+    private Optional<ClientReply> stored(String key) {
+        TaskResult result = scheduler.results().find(key);
+        if (result instanceof TaskResult.InCheckpoint stored) {
+            return Optional.of(new ClientReply.ResultStored(
+                    stored.task(), scheduler.results().digest(stored.task())));
+        }
+        return result instanceof TaskResult.AtWorker
+                ? Optional.of(new ClientReply.Refused("the result \"" + key + "\" of graph " + graph.id()
+                        + " is not durable; mark its task checkpointed(), or make it an output"))
+                : Optional.empty();
+    }
+
+    /** Carries out an instruction, if it is one of these. */
+    public void carryOut(Instruction instruction) {
+        if (instruction instanceof Instruction.TakeResult take) {
+            takeResult(take.task(), take.result());
+        } else if (instruction instanceof Instruction.SubmitRun run) {
+            GraphId id = Schedule.runOf(graph.id().value(), Instant.ofEpochMilli(run.dueMillis()));
+            new RunSubmission(graph, id, run).start();
+        }
+    }
+
+    private void takeResult(int task, Awaited.Result result) {
+        if (result.graph().equals(graph.id())) {
+            graph.<Failure>onExternalReply(failure -> scheduler.waits().failed(task, failure))
+                    .accept(Failure.of(GraphRejectedException.class.getName(), WaitRules.itself(result)));
+        } else {
+            ResultImport request = new ResultImport(graph, task, result);
+            imports.add(request);
+            request.start();
+        }
+    }
+
+    public void eachSecond() {
+        imports.removeIf(ResultImport::isOver);
+        signals.eachSecond();
+    }
+
+    /**
+     * The end of the graph is recorded: it holds nothing of others any more.
+     *
+     * @param mayResume whether it keeps the values that it was given, until it is deleted
+     */
+    public void end(boolean mayResume) {
+        imports.forEach(ResultImport::stop);
+        imports.clear();
+        if (!mayResume) {
+            scheduler.waits().stored().forEach(graph.host().files()::release);
+        }
+    }
+}

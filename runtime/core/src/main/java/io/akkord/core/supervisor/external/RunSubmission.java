@@ -1,0 +1,48 @@
+package io.akkord.core.supervisor.external;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.host.GraphContext;
+import java.util.Optional;
+
+/** Submits one run of a schedule. The due time serves as the run's incarnation, from which its tasks read it. */
+final class RunSubmission extends CrossGraphRequest {
+    private final long dueMillis;
+    private final byte[] segment;
+
+    RunSubmission(GraphContext graph, GraphId id, Instruction.SubmitRun run) {
+        super(graph, id);
+        this.dueMillis = run.dueMillis();
+        this.segment = graph.host().traceRun(id, run.segment());
+    }
+
+    @Override
+    GraphCommand question(Recipient<ClientReply> self) {
+        return new GraphCommand.SubmitGraph(
+                1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, dueMillis, segment, self);
+    }
+
+    @Override
+    void take(ClientReply reply) {
+        outcomeOf(reply).ifPresent(refusal -> {
+            stop();
+            graph.scheduler().runs().submitted(refusal);
+        });
+    }
+
+    /** Returns the refusal to record, which is an empty text for an accepted run, or nothing if the request has to be repeated. */
+    static Optional<String> outcomeOf(ClientReply reply) {
+        if (reply instanceof ClientReply.Refused refused) {
+            return refused.attributes().get(AttributeKeys.TEMPORARY).orElse(false)
+                    ? Optional.empty()
+                    : Optional.of(refused.message());
+        }
+        return Optional.of(reply instanceof ClientReply.Accepted ? "" : reply.toString());
+    }
+}

@@ -1,0 +1,88 @@
+package io.akkord.core.supervisor.host;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** What all parts of one supervisor share. */
+public final class GraphContext {
+    private final GraphId id;
+    private final GraphView state;
+    private final GraphScheduler scheduler;
+    private final SupervisorHost host;
+    private boolean isDecisionRequested;
+
+    public GraphContext(GraphId id, GraphState state, SupervisorHost host) {
+        this.id = id;
+        this.state = state.view();
+        this.host = host;
+        this.scheduler = new GraphScheduler(state, host.settings().scheduling());
+        scheduler.raiseVersion(host.clusterVersion());
+    }
+
+    public GraphId id() {
+        return id;
+    }
+
+    public GraphView state() {
+        return state;
+    }
+
+    public GraphScheduler scheduler() {
+        return scheduler;
+    }
+
+    public SupervisorHost host() {
+        return host;
+    }
+
+    public GraphStatus status() {
+        return scheduler.status(id);
+    }
+
+    public long nanos() {
+        return host.timers().nanos();
+    }
+
+    public long wallMillis() {
+        return host.timers().wallMillis();
+    }
+
+    /** Has one decision made after all the messages that are in the mailbox now. */
+    public void requestDecision() {
+        if (!isDecisionRequested) {
+            isDecisionRequested = true;
+            host.self().tell(new SupervisorMessage.Decide());
+        }
+    }
+
+    public void decisionIsDue() {
+        isDecisionRequested = false;
+    }
+
+    /** Returns a callback for any thread, whose value is handled on the supervisor's thread and followed by a decision. */
+    public <T> Consumer<T> onExternalReply(Consumer<T> handler) {
+        return value -> host.self().tell(new SupervisorMessage.ExternalReply(() -> handler.accept(value)));
+    }
+
+    /** Reads the inline results of tasks, and handles the answer on the supervisor's thread. */
+    public void readResults(int[] tasks, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
+        readResults(
+                tasks,
+                Arrays.stream(tasks).mapToLong(scheduler.results()::inlineEvent).toArray(),
+                handler);
+    }
+
+    public void readResults(int[] tasks, long[] events, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
+        host.history().readResults(tasks, events, answer -> host.timers().execute(() -> handler.accept(answer)));
+    }
+
+    public void warn(String message) {
+        host.log(System.Logger.Level.WARNING, message);
+    }
+}

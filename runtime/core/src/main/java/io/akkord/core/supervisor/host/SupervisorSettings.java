@@ -1,0 +1,23 @@
+package io.akkord.core.supervisor.host;
+
+import io.akkord.core.access.Users;
+import io.akkord.core.space.CompactionRule;
+import io.akkord.core.supervisor.decision.SchedulerSettings;
+import java.time.Duration;
+
+/**
+ * What the supervisors of one node have in common.
+ *
+ * @param node the name under which the node appears in events
+ * @param transferHost with the port, where clients fetch stored results
+ * @param clientLease how long an open graph outlives its client
+ */
+public record SupervisorSettings(
+        String node,
+        String transferHost,
+        int transferPort,
+        SchedulerSettings scheduling,
+        CompactionRule compaction,
+        Duration clientLease,
+        IdleSupervisorRetention retention,
+        Users users) {}

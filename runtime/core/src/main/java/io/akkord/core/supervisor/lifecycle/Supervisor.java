@@ -1,0 +1,376 @@
+package io.akkord.core.supervisor.lifecycle;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.link.TickPace;
+import io.akkord.core.name.UserNames;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.decision.Decision;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.external.ExternalRequests;
+import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.host.SupervisorHost;
+import io.akkord.core.supervisor.host.SupervisorMessage;
+import io.akkord.core.supervisor.requests.CatalogueEntry;
+import io.akkord.core.supervisor.requests.ClientRequests;
+import io.akkord.core.supervisor.requests.HeldReplies;
+import io.akkord.core.supervisor.requests.OperatorReports;
+import io.akkord.core.supervisor.requests.ResultReplies;
+import io.akkord.core.supervisor.requests.StaleResultCleanup;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The protocol of one graph. It tells the scheduler what arrives, and carries out each decision once that is committed. Commands
+ * that arrive during a commit are decided together, which is the group commit.
+ *
+ * <p>For each command the host first commits what {@link #commitRequiredBy} returns, and then calls {@link #receive}. After each
+ * commit it calls {@link #committed} and {@link #carryOut}, and it passes no command in between.
+ */
+public final class Supervisor {
+    /** What the host has to do after a command. */
+    public enum Outcome {
+        NOTHING,
+        /** Call {@link Supervisor#decide}. */
+        DECIDE,
+        /** Stop this supervisor, whose state is out of date or whose epoch is over. The command was not handled. */
+        STOP,
+        UNHANDLED
+    }
+
+    private final CommitGate gate;
+    private final GraphContext graph;
+    private final SupervisorHost host;
+    private final GraphScheduler scheduler;
+    private final WorkerLinks links;
+    private final WorkerChanges workers;
+    private final CatalogueEntry entry;
+    private final HeldReplies replies;
+    private final ClientRequests requests;
+    private final StaleResultCleanup cleanup;
+    private final ExternalRequests external;
+    private final OperatorReports reports;
+    private final JournalCompaction compaction;
+    private final Expiry expiry;
+    private final Dormancy dormancy;
+    private final TickPace pace = new TickPace();
+    private Timers.Timer tick = Timers.Timer.NONE;
+    private Timers.Timer alarm = Timers.Timer.NONE;
+    private long alarmMillis = Long.MAX_VALUE;
+    private boolean isOutdated;
+    private boolean hasHandedOver;
+    private boolean isDecisionPostponed;
+
+    public Supervisor(GraphId id, GraphState replayed, SupervisorHost host) {
+        this.gate = new CommitGate(replayed, host);
+        this.graph = new GraphContext(id, replayed, host);
+        this.host = host;
+        this.scheduler = graph.scheduler();
+        this.links = new WorkerLinks(graph);
+        this.workers = new WorkerChanges(graph);
+        this.entry = new CatalogueEntry(graph);
+        this.replies = new HeldReplies(graph);
+        ResultReplies results = new ResultReplies(graph, () -> isOutdated = true);
+        this.requests = new ClientRequests(graph, replies, results, entry);
+        this.cleanup = new StaleResultCleanup(graph, this::receive);
+        this.external = new ExternalRequests(graph, replies);
+        this.reports = new OperatorReports(graph);
+        this.compaction = new JournalCompaction(graph);
+        this.expiry = new Expiry(graph, () -> id.isTransient() && !results.haveGivenOutputs());
+        this.dormancy = new Dormancy(graph);
+    }
+
+    public GraphScheduler scheduler() {
+        return scheduler;
+    }
+
+    /** Reports, before the start, that the journal has lost its last events. */
+    public void endLost(long epoch, GraphEvent.EventsLost events) {
+        graph.warn("graph " + graph.id() + ": " + events.text());
+        scheduler.endLost(epoch, events);
+    }
+
+    public void start() {
+        tickAfter(pace.period());
+        if (!dormancy.begins()) {
+            beginEpoch();
+        }
+    }
+
+    private void beginEpoch() {
+        scheduler.start(host.settings().node(), graph.wallMillis(), graph.nanos());
+        compaction.start();
+        if (scheduler.isBegun() || scheduler.isEnded()) {
+            graph.requestDecision();
+        }
+    }
+
+    /** Called unless the process dies, so that the catalogue wakes an unfinished graph without delay. */
+    public void stop() {
+        entry.requestWakeUp();
+        gate.stop();
+    }
+
+    /** Returns the decision that must be committed before this command may see the state. */
+    public Optional<Decision> commitRequiredBy(GraphCommand command) {
+        return !graph.id().isTransient() && gate.needsCommitBefore(command)
+                ? Optional.of(gate.withHeld(nextDecision()))
+                : Optional.empty();
+    }
+
+    public Outcome receive(GraphCommand command) {
+        if (command instanceof SupervisorMessage.CommitDue) {
+            return Outcome.NOTHING;
+        }
+        if (dormancy.hasPassivated() || hasHandedOver) {
+            return Outcome.STOP;
+        }
+        if (scheduler.interventions().handsOver() && !(command instanceof SupervisorMessage.Decide)) {
+            // Nobody is told of the change before it is committed. Senders repeat their requests.
+            return Outcome.NOTHING;
+        }
+        if (dormancy.endsWith(command)) {
+            beginEpoch();
+            entry.requestWakeUp();
+        }
+        if (command instanceof SupervisorMessage.Decide) {
+            graph.decisionIsDue();
+            isDecisionPostponed = host.space().isAtLeast(SpaceLevel.NO_WRITES);
+            return isDecisionPostponed ? Outcome.NOTHING : Outcome.DECIDE;
+        }
+        boolean isKnown = takeLocal(command)
+                || cleanup.intercepts(command)
+                || takeFromNode(command)
+                || requests.take(command)
+                || reports.take(command)
+                || external.take(command);
+        if (isOutdated && !graph.id().isTransient()) {
+            return Outcome.STOP;
+        }
+        return isKnown ? Outcome.NOTHING : Outcome.UNHANDLED;
+    }
+
+    private boolean takeLocal(GraphCommand command) {
+        if (command instanceof LocalWorkerFrame frame) {
+            onFrame(frame);
+        } else if (command instanceof SupervisorMessage.Action action) {
+            action.body().run();
+        } else if (command instanceof SupervisorMessage.ExternalReply reply) {
+            reply.body().run();
+            graph.requestDecision();
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** A host that can prune the graph takes that command itself. */
+    private boolean takeFromNode(GraphCommand command) {
+        if (command instanceof GraphCommand.WorkerFrame frame) {
+            onFrame(LocalWorkerFrame.of(frame));
+        } else if (command instanceof GraphCommand.WakeGraph wake) {
+            entry.woken(wake.replyTo());
+        } else if (command instanceof GraphCommand.PruneGraph prune) {
+            prune.replyTo().tell(new CatalogueCommand.GraphStays(graph.id().value()));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void onFrame(LocalWorkerFrame frame) {
+        if (frame.number() == GraphCommand.WorkerFrame.OBEYS_ANOTHER) {
+            host.workers().obeysAnother(frame.epoch());
+            isOutdated = frame.epoch() >= scheduler.epoch();
+            return;
+        }
+        onActivity();
+        links.receive(frame);
+        if (frame.number() == 0) {
+            // A bare acknowledgement only makes room on its link.
+            links.flush();
+        } else {
+            graph.requestDecision();
+        }
+    }
+
+    private void tickAfter(Duration pause) {
+        tick.cancel();
+        tick = host.timers().after(pause, this::onTick);
+    }
+
+    private void onActivity() {
+        if (pace.active() && !expiry.isEnded()) {
+            tickAfter(pace.period());
+        }
+    }
+
+    private void onTick() {
+        pace.tick();
+        tickAfter(scheduler.isEnded() && !dormancy.isDormant() ? expiry.nextPause() : pace.period());
+        if (dormancy.isDormant()) {
+            expireIfIdle();
+            return;
+        }
+        links.tick();
+        requests.publish();
+        if (!scheduler.isEnded()) {
+            workers.listen();
+        }
+        if (expiry.isEnded() || pace.isFullSecond()) {
+            eachSecond();
+        }
+        if (isDecisionPostponed || workers.needsDecision() || scheduler.waits().nextDueMillis() <= graph.wallMillis()) {
+            graph.requestDecision();
+        }
+    }
+
+    private void eachSecond() {
+        scheduler.pauseDispatch(
+                host.space().isAtLeast(SpaceLevel.NO_DISPATCH) ? host.space().pause() : "");
+        host.eachSecond();
+        entry.eachSecond();
+        external.eachSecond();
+        reports.eachSecond();
+        if (!scheduler.isSubmitted() || scheduler.isEnded()) {
+            expireIfIdle();
+            return;
+        }
+        if (scheduler.isOpen() && requests.isUnusedFor(host.settings().clientLease())) {
+            scheduler.interventions().cancel("the client's lease ran out", graph.wallMillis());
+        }
+        graph.requestDecision();
+    }
+
+    private void expireIfIdle() {
+        long idle = requests.nanosSinceQuestion();
+        if (!cleanup.isUnderWay() && (expiry.isDue(idle) || dormancy.hasLingered(idle))) {
+            host.self().tell(new SupervisorMessage.Expire());
+        }
+    }
+
+    /** Decides on all that has arrived. Returns the decision if it needs a commit, and otherwise carries it out. */
+    public Optional<Decision> decide() {
+        Decision fresh = nextDecision();
+        if (!replies.needsCommit() && gate.holds(fresh)) {
+            instruct(fresh);
+            return Optional.empty();
+        }
+        Decision decision = gate.withHeld(fresh);
+        if (decision.events().isEmpty()) {
+            carryOut(decision);
+            return Optional.empty();
+        }
+        return Optional.of(decision);
+    }
+
+    private Decision nextDecision() {
+        scheduler.raiseVersion(host.clusterVersion());
+        workers.beforeDecision(pace.ticks());
+        Duration quiet = host.settings().retention().untilPassivation();
+        if (entry.isEntered() && requests.isUnusedFor(quiet) && external.isQuietFor(quiet)) {
+            scheduler.passivation().propose(quiet.toMillis());
+        }
+        entry.usage().beforeDecision();
+        return scheduler.decide(graph.nanos(), graph.wallMillis());
+    }
+
+    /** Decides to delete a graph. The result is empty if the graph has not ended, or if nothing may be written now. */
+    public Optional<Decision> prune() {
+        return host.space().isAtLeast(SpaceLevel.NO_WRITES) ? Optional.empty() : scheduler.prune(graph.wallMillis());
+    }
+
+    /** The journal has confirmed these events. */
+    public void committed(List<GraphEvent> events) {
+        gate.committed(events);
+    }
+
+    /** Carries out the instructions of a committed decision, and sends the replies that have waited for it. */
+    public void carryOut(Decision decision) {
+        List<GraphEvent> events = decision.events();
+        instruct(decision);
+        compaction.recorded(events);
+        host.carriedOut(events);
+        entry.usage().afterDecision();
+        setAlarm();
+        boolean ends = !events.isEmpty() && scheduler.isEnded();
+        if (ends) {
+            onEnd(events);
+        }
+        replies.release();
+        if (!events.isEmpty()) {
+            requests.answerWaiting();
+        }
+        hasHandedOver = scheduler.interventions().handsOver();
+        if (dormancy.hasPassivated() || hasHandedOver) {
+            host.self().tell(new SupervisorMessage.Expire());
+        }
+        if (ends) {
+            requests.publish();
+        }
+    }
+
+    private void instruct(Decision decision) {
+        if (!decision.events().isEmpty() || !decision.instructions().isEmpty()) {
+            onActivity();
+        }
+        for (Instruction instruction : decision.instructions()) {
+            if (instruction instanceof Instruction.Send send) {
+                links.send(send.worker(), send.message());
+            } else if (instruction instanceof Instruction.OpenLink open) {
+                links.open(open.worker(), open.info());
+            } else if (instruction instanceof Instruction.CloseLink close) {
+                links.close(close.worker());
+            } else if (instruction instanceof Instruction.Supply wanted) {
+                new InputSupply(graph, links).supply(wanted.worker(), wanted.tasks());
+            } else if (instruction instanceof Instruction.Warn warn) {
+                graph.warn("graph " + graph.id() + ": " + warn.text());
+            } else {
+                external.carryOut(instruction);
+            }
+        }
+        links.flush();
+    }
+
+    /** Timers, time limits and retries must not wait for the next tick. */
+    private void setAlarm() {
+        long due = dormancy.hasPassivated() || scheduler.isEnded()
+                ? Long.MAX_VALUE
+                : scheduler.waits().nextDueMillis();
+        if (due != alarmMillis) {
+            alarmMillis = due;
+            alarm.cancel();
+            alarm = due == Long.MAX_VALUE
+                    ? Timers.Timer.NONE
+                    : host.timers().at(Math.max(due, graph.wallMillis() + 1), this::onAlarm);
+        }
+    }
+
+    private void onAlarm() {
+        alarmMillis = Long.MAX_VALUE;
+        graph.requestDecision();
+    }
+
+    private void onEnd(List<GraphEvent> events) {
+        workers.graphEnded();
+        entry.ended(events);
+        GraphStatus status = graph.status();
+        boolean hasFailed = status.state() == GraphStatus.State.FAILED;
+        external.end(hasFailed && !graph.id().isTransient());
+        // A named graph often has no client that waits for it and would see the exception.
+        if (hasFailed
+                && UserNames.is(graph.id(), 0)
+                && events.stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
+            graph.warn("graph " + graph.id() + " has failed: "
+                    + status.message().orElse("").replaceAll("\\p{Cntrl}", " "));
+        }
+    }
+}

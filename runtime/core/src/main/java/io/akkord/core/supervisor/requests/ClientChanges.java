@@ -1,0 +1,200 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.api.Attributes;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.space.FreeSpace;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.SubmissionReply;
+import io.akkord.core.supervisor.host.GraphContext;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Takes the requests by which clients and operators submit or change a graph. Each of them may be a repetition. */
+final class ClientChanges {
+    private final GraphContext graph;
+    private final GraphScheduler scheduler;
+    private final HeldReplies replies;
+    private final CatalogueEntry entry;
+
+    /** The outcomes of decisions about replays and lost results, so that a repeated request does not decide the next case too. */
+    private final Map<Long, Optional<String>> resolutions = new HashMap<>();
+
+    /** Whether the submitter waits for the result anyway. */
+    private boolean isCall;
+
+    ClientChanges(GraphContext graph, HeldReplies replies, CatalogueEntry entry) {
+        this.graph = graph;
+        this.scheduler = graph.scheduler();
+        this.replies = replies;
+        this.entry = entry;
+    }
+
+    /** Returns false for any other command. */
+    boolean take(GraphCommand command) {
+        return refusesForSpace(command)
+                || submission(command)
+                || change(command)
+                || pausing(command)
+                || ofOneTask(command);
+    }
+
+    static boolean isOfSubmission(GraphCommand command) {
+        return command instanceof GraphCommand.SubmitGraph
+                || (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0);
+    }
+
+    private boolean refusesForSpace(GraphCommand command) {
+        FreeSpace space = graph.host().space();
+        boolean refuses =
+                isOfSubmission(command) && !scheduler.isSubmitted() && space.isAtLeast(SpaceLevel.NO_ADMISSION);
+        if (refuses) {
+            graph.host()
+                    .reply(
+                            ((GraphCommand.OfClient) command).replyTo(),
+                            new ClientReply.Refused(
+                                    space.refusal(), Attributes.NONE.with(AttributeKeys.TEMPORARY, true)));
+        }
+        return refuses;
+    }
+
+    private boolean submission(GraphCommand command) {
+        if (command instanceof GraphCommand.NewGraph announced) {
+            isCall = announced.isCall();
+        } else if (command instanceof GraphCommand.SubmitPart part) {
+            replies.sendAfterCommit(
+                    part.replyTo(),
+                    new ClientReply.PartTaken(scheduler.part(part.sequence(), part.index(), part.bytes())));
+        } else if (command instanceof GraphCommand.SubmitGraph submit) {
+            scheduler.part(0, submit.parts() - 1, submit.lastPart());
+            SubmissionReply reception = scheduler.submit(
+                    submit.parts(),
+                    submit.digest(),
+                    submit.options(),
+                    submit.open(),
+                    graph.wallMillis(),
+                    submit.life());
+            if (isCall && reception.equals(SubmissionReply.TAKEN)) {
+                replies.afterAnyCommit(() -> entry.accept(submit.replyTo()));
+            } else if (isTaken(reception, submit.replyTo())) {
+                replies.afterCommit(() -> entry.accept(submit.replyTo()));
+            }
+        } else if (command instanceof GraphCommand.ExtendGraph extend) {
+            scheduler.part(extend.sequence(), extend.parts() - 1, extend.lastPart());
+            if (isTaken(scheduler.extend(extend.sequence(), extend.parts(), extend.digest()), extend.replyTo())) {
+                replies.acknowledge(extend.replyTo());
+            }
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Answers the client if the request was refused or lacks a part. */
+    private boolean isTaken(SubmissionReply reception, Recipient<ClientReply> client) {
+        if (reception instanceof SubmissionReply.Refused refused) {
+            replies.send(client, new ClientReply.Refused(refused.why(), refused.attributes()));
+        } else if (reception instanceof SubmissionReply.Wanted wanted) {
+            replies.send(client, new ClientReply.PartTaken(wanted.part()));
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    private boolean change(GraphCommand command) {
+        if (command instanceof GraphCommand.SealGraph seal) {
+            scheduler.seal(seal.sequence());
+            replies.acknowledge(seal.replyTo());
+        } else if (command instanceof GraphCommand.CancelGraph cancel) {
+            scheduler.interventions().cancel(cancel.reason(), graph.wallMillis());
+            replies.acknowledge(cancel.replyTo());
+        } else if (command instanceof GraphCommand.RequestCancel cancel) {
+            scheduler.interventions().requestCancel(cancel.reason(), graph.wallMillis());
+            replies.acknowledge(cancel.replyTo());
+        } else if (command instanceof GraphCommand.RetryGraph retry) {
+            retry(retry);
+        } else if (command instanceof GraphCommand.ReplaceCode replace) {
+            answerOrHandOver(
+                    scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
+                    replace.replyTo());
+        } else if (command instanceof GraphCommand.AcceptChanged accept) {
+            Optional<String> refusal = scheduler.interventions().acceptChangedCode(accept.by(), graph.wallMillis());
+            refusal.ifPresentOrElse(
+                    why -> replies.send(
+                            accept.replyTo(),
+                            new ClientReply.Refused(
+                                    why, scheduler.interventions().whyNotAccepted())),
+                    () -> replies.acknowledge(accept.replyTo()));
+        } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
+            replies.acknowledgeUnless(
+                    resolutions.computeIfAbsent(resolve.request(), isNew -> scheduler
+                            .divergences()
+                            .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
+                    resolve.replyTo());
+        } else if (command instanceof GraphCommand.DeclareLost lost) {
+            replies.acknowledgeUnless(
+                    resolutions.computeIfAbsent(
+                            lost.request(), isNew -> scheduler.unreadable().declareLost(lost.by())),
+                    lost.replyTo());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean pausing(GraphCommand command) {
+        if (command instanceof GraphCommand.PauseGraph pause) {
+            replies.acknowledgeUnless(
+                    scheduler.pausing().pause(pause.by(), pause.reason(), graph.wallMillis()), pause.replyTo());
+        } else if (command instanceof GraphCommand.UnpauseGraph unpause) {
+            scheduler.pausing().unpause(unpause.by(), graph.wallMillis());
+            replies.acknowledge(unpause.replyTo());
+        } else if (command instanceof GraphCommand.RetryNow retry) {
+            replies.acknowledgeUnless(scheduler.pausing().retryNow(retry.by(), graph.wallMillis()), retry.replyTo());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void retry(GraphCommand.RetryGraph retry) {
+        boolean isRepetition = !scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch();
+        answerOrHandOver(
+                isRepetition ? Optional.empty() : scheduler.interventions().retry(retry.by(), graph.wallMillis()),
+                retry.replyTo());
+    }
+
+    /** If a request ends this supervisor, the next one acknowledges it, once the catalogue has the graph. */
+    private void answerOrHandOver(Optional<String> refusal, Recipient<ClientReply> client) {
+        if (isTaken(SubmissionReply.of(refusal), client)) {
+            replies.afterCommit(
+                    scheduler.interventions().handsOver()
+                            ? () -> graph.host().reply(client, new ClientReply.Status(graph.status()))
+                            : () -> entry.accept(client));
+        }
+    }
+
+    private boolean ofOneTask(GraphCommand command) {
+        if (command instanceof GraphCommand.GetTask get) {
+            tellState(get.task(), get.replyTo());
+        } else if (command instanceof GraphCommand.CancelTask cancel) {
+            scheduler.futures().cancel(cancel.task());
+            tellState(cancel.task(), cancel.replyTo());
+        } else if (command instanceof GraphCommand.RetryTask retry) {
+            replies.acknowledgeUnless(scheduler.futures().retry(retry.task()), retry.replyTo());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void tellState(String task, Recipient<ClientReply> client) {
+        replies.sendAfterCommit(
+                client, new ClientReply.TaskStates(scheduler.progress().named(task)));
+    }
+}

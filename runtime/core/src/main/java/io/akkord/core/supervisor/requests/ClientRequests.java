@@ -1,0 +1,122 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.host.GraphContext;
+import java.time.Duration;
+import java.util.List;
+
+/** Takes the requests of clients, and knows when the last one came. */
+public final class ClientRequests {
+    /** The characters of names in one page of outputs, which stays far below the size of a frame. */
+    private static final int PAGE_CHARS = 32 * 1024;
+
+    private final GraphContext graph;
+    private final GraphScheduler scheduler;
+    private final HeldReplies replies;
+    private final ResultReplies results;
+    private final CatalogueEntry entry;
+    private final ClientChanges changes;
+    private final Clients clients = new Clients();
+    private long lastUseNanos;
+    private long lastQuestionNanos;
+
+    public ClientRequests(GraphContext graph, HeldReplies replies, ResultReplies results, CatalogueEntry entry) {
+        this.graph = graph;
+        this.scheduler = graph.scheduler();
+        this.replies = replies;
+        this.results = results;
+        this.entry = entry;
+        this.changes = new ClientChanges(graph, replies, entry);
+        this.lastUseNanos = graph.nanos();
+        this.lastQuestionNanos = lastUseNanos;
+    }
+
+    /** Returns false for any other command. */
+    public boolean take(GraphCommand command) {
+        if (subscription(command) || changes.take(command)) {
+            lastUseNanos = graph.nanos();
+            entry.used();
+        } else if (!question(command)) {
+            return false;
+        }
+        lastQuestionNanos = graph.nanos();
+        return true;
+    }
+
+    /** These only look at the graph, as a listing does, so they neither renew its lease nor keep it from being passivated. */
+    private boolean question(GraphCommand command) {
+        if (command instanceof GraphCommand.GetStatus get) {
+            replies.send(get.replyTo(), status());
+        } else if (command instanceof GraphCommand.GetOutputs get) {
+            replies.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
+        } else if (command instanceof GraphCommand.GetExposed get) {
+            replies.send(
+                    get.replyTo(),
+                    scheduler
+                            .exposed(get.name())
+                            .<ClientReply>map(ClientReply.ResultInline::new)
+                            .orElseGet(this::status));
+        } else if (command instanceof GraphCommand.GetTasks get) {
+            replies.send(
+                    get.replyTo(),
+                    new ClientReply.TaskStates(scheduler.progress().page(get.from())));
+        } else if (command instanceof GraphCommand.ExplainTask explain) {
+            graph.host().explain(explain, scheduler);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean subscription(GraphCommand command) {
+        if (command instanceof GraphCommand.WatchGraph watch) {
+            clients.watch(watch.replyTo(), graph.nanos());
+            replies.send(watch.replyTo(), status());
+        } else if (command instanceof GraphCommand.GetResult get) {
+            if (!replies.mayTell() || !results.answer(get.key(), get.replyTo())) {
+                clients.await(get.key(), get.replyTo(), graph.nanos());
+            }
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private ClientReply.Status status() {
+        return new ClientReply.Status(graph.status());
+    }
+
+    private static ClientReply.Outputs page(List<String> names, int first) {
+        int from = Math.max(0, Math.min(first, names.size()));
+        int to = from;
+        for (int chars = 0; to < names.size() && chars < PAGE_CHARS; to++) {
+            chars += names.get(to).length() + 8;
+        }
+        return new ClientReply.Outputs(names.size(), List.copyOf(names.subList(from, to)));
+    }
+
+    /** Gives the results that have just been committed to the clients that wait for them. */
+    public void answerWaiting() {
+        if (clients.hasWaiting()) {
+            clients.retry(results::answer, graph.nanos());
+        }
+    }
+
+    /** Tells watchers what has changed. */
+    public void publish() {
+        if (clients.hasWatchers() && replies.mayTell()) {
+            clients.publish(graph.status(), graph.nanos(), graph.host());
+        }
+    }
+
+    /** Whether no client has changed, watched or waited for the graph for longer than this. */
+    public boolean isUnusedFor(Duration time) {
+        return graph.nanos() - lastUseNanos > time.toNanos();
+    }
+
+    public long nanosSinceQuestion() {
+        return graph.nanos() - lastQuestionNanos;
+    }
+}

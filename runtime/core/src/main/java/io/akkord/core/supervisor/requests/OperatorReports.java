@@ -1,0 +1,117 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
+import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.host.SupervisorHost;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.RetryReport;
+import io.akkord.core.supervisor.status.PendingReport;
+import io.akkord.core.supervisor.status.Summaries;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/** Describes a graph to operators, and logs when it begins and ceases to need their attention. */
+public final class OperatorReports {
+    private final GraphContext graph;
+    private final GraphScheduler scheduler;
+    private final GraphView state;
+    private Condition seen = Condition.NONE;
+    private Condition logged = Condition.NONE;
+    private long loggedNanos;
+
+    public OperatorReports(GraphContext graph) {
+        this.graph = graph;
+        this.scheduler = graph.scheduler();
+        this.state = graph.state();
+    }
+
+    /** Returns false for any other command. */
+    public boolean take(GraphCommand command) {
+        SupervisorHost host = graph.host();
+        if (command instanceof GraphCommand.GetProgram get) {
+            host.reply(
+                    get.replyTo(),
+                    new ClientReply.Program(
+                            state.graph().operationCount() == 0
+                                    ? Optional.empty()
+                                    : Optional.of(state.graph().operationAt(0).program())));
+        } else if (command instanceof GraphCommand.GetListing get) {
+            host.reply(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary(), Summaries.details(state))));
+        } else if (command instanceof GraphCommand.GetPending get) {
+            host.reply(get.replyTo(), new ClientReply.Pending(PendingReport.of(state)));
+        } else if (command instanceof GraphCommand.NameTasks name) {
+            host.reply(name.replyTo(), keys(name));
+        } else if (command instanceof GraphCommand.DescribeGraph describe) {
+            describe(describe.replyTo());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private GraphSummary summary() {
+        return scheduler.summary(graph.id(), graph.host().settings().node());
+    }
+
+    private void describe(Recipient<ClientReply> operator) {
+        GraphSummary summary = summary();
+        LongConsumer reply =
+                millis -> graph.host().reply(operator, new ClientReply.Described(summary.submittedAt(millis)));
+        if (scheduler.isBegun()) {
+            graph.host().history().readBeginning(reply);
+        } else {
+            reply.accept(0);
+        }
+    }
+
+    private ClientReply keys(GraphCommand.NameTasks wanted) {
+        int[] tasks = IntStream.concat(
+                        Arrays.stream(wanted.tasks()),
+                        wanted.names().stream().mapToInt(state.graph()::findNamedOrNumbered))
+                .filter(task -> task >= 0 && task < state.tasks().count())
+                .limit(WorkerActivity.MOST_RUNNING)
+                .toArray();
+        return new ClientReply.TaskKeys(
+                state.life(),
+                tasks,
+                Arrays.stream(tasks)
+                        .mapToObj(task -> RetryReport.key(state, task))
+                        .toList());
+    }
+
+    /** A condition is logged only if it is seen twice in a row, since many pass by themselves after a restart. */
+    public void eachSecond() {
+        if (scheduler.isEnded() && logged == Condition.NONE) {
+            return;
+        }
+        GraphStatus status = graph.status();
+        Condition found = scheduler.condition(status);
+        Condition now = found.needsAttention() ? found : Condition.NONE;
+        if (logged != Condition.NONE && now != logged) {
+            long seconds = Duration.ofNanos(graph.nanos() - loggedNanos).toSeconds();
+            graph.host()
+                    .log(
+                            System.Logger.Level.INFO,
+                            "graph " + graph.id() + ": " + logged.word() + " has ended after " + seconds + " s");
+            logged = Condition.NONE;
+        }
+        if (now == seen && now != logged) {
+            graph.warn("graph " + graph.id() + ": " + now.word() + ": "
+                    + status.message().orElse(""));
+            logged = now;
+            loggedNanos = graph.nanos();
+        }
+        seen = now;
+    }
+}

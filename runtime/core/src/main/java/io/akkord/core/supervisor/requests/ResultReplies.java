@@ -1,0 +1,124 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.api.GraphId;
+import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.host.StoreAnswer;
+import io.akkord.core.supervisor.host.SupervisorHost;
+import io.akkord.core.supervisor.status.TaskResult;
+import java.util.BitSet;
+import java.util.Map;
+
+/** Answers clients who want results. */
+public final class ResultReplies {
+    private final GraphContext graph;
+    private final GraphId id;
+    private final GraphScheduler scheduler;
+    private final Runnable outdated;
+
+    /** The outputs that a client has been given. */
+    private final BitSet given = new BitSet();
+
+    /** @param outdated is called if the journal turns out to differ from what the supervisor knows */
+    public ResultReplies(GraphContext graph, Runnable outdated) {
+        this.graph = graph;
+        this.id = graph.id();
+        this.scheduler = graph.scheduler();
+        this.outdated = outdated;
+    }
+
+    /** Answers now if the task has ended; false if the client must wait. */
+    boolean answer(String key, Recipient<ClientReply> client) {
+        TaskResult result = scheduler.results().find(key);
+        if (result instanceof TaskResult.Pending && !scheduler.isEnded()) {
+            return false;
+        }
+        if (result instanceof TaskResult.InJournal journal) {
+            given.set(journal.task(), scheduler.results().isOutput(journal.task()));
+            read(journal.task(), journal.eventNumber(), client);
+        } else {
+            graph.host().reply(client, reply(scheduler.results().shown(key), result));
+        }
+        return true;
+    }
+
+    /** Whether clients have had every output; mostly nobody asks again then. */
+    public boolean haveGivenOutputs() {
+        return given.cardinality() == scheduler.results().outputNames().size();
+    }
+
+    private ClientReply reply(String key, TaskResult result) {
+        if (result instanceof TaskResult.InCheckpoint checkpoint) {
+            return new ClientReply.ResultAt(
+                    graph.host().settings().transferHost(),
+                    graph.host().settings().transferPort(),
+                    id.value(),
+                    checkpoint.task());
+        }
+        if (result instanceof TaskResult.AtWorker held) {
+            return scheduler
+                    .results()
+                    .holder(held.worker())
+                    .<ClientReply>map(info ->
+                            new ClientReply.ResultAt(info.transferHost(), info.transferPort(), id.value(), held.task()))
+                    .orElseGet(() ->
+                            new ClientReply.ResultMissing("the worker that holds the result of " + key + " is gone"));
+        }
+        if (result instanceof TaskResult.Failed failed) {
+            return new ClientReply.ResultFailed(
+                    failed.key(), failed.node(), failed.attempt(), failed.inputs(), failed.failure());
+        }
+        if (result instanceof TaskResult.Cancelled cancelled) {
+            return new ClientReply.ResultCancelled(cancelled.message());
+        }
+        if (result instanceof TaskResult.Released) {
+            return new ClientReply.ResultMissing(
+                    "the result of " + key + " was released because no task needed it any longer; mark the task"
+                            + " checkpointed() or make it an output");
+        }
+        if (result instanceof TaskResult.Pending) {
+            return new ClientReply.ResultMissing("the graph ended before " + key + " was computed"
+                    + scheduler.status(id).message().map(why -> ": " + why).orElse(""));
+        }
+        return new ClientReply.ResultMissing("graph " + id + " has no task or output \"" + key + "\"; its outputs are "
+                + scheduler.results().outputNames().stream().limit(20).toList()
+                + (scheduler.isEnded() ? "" : NamedTask.NOT_YET));
+    }
+
+    private void read(int task, long event, Recipient<ClientReply> client) {
+        graph.host()
+                .history()
+                .recent(task, event)
+                .ifPresentOrElse(
+                        value -> graph.host().reply(client, new ClientReply.ResultInline(value)),
+                        () -> graph.readResults(
+                                new int[] {task}, new long[] {event}, answer -> onRead(task, answer, client)));
+    }
+
+    /** While the journal is unavailable, the client gets no answer and asks again. */
+    private void onRead(int task, StoreAnswer<Map<Integer, byte[]>> answer, Recipient<ClientReply> client) {
+        SupervisorHost host = graph.host();
+        if (answer instanceof StoreAnswer.Done<Map<Integer, byte[]>> read) {
+            byte[] value = read.value().get(task);
+            if (value != null) {
+                host.reply(client, new ClientReply.ResultInline(value));
+            } else if (host.history().isShared()) {
+                outdated.run();
+            } else {
+                host.reply(
+                        client,
+                        new ClientReply.ResultMissing("the journal does not have the result where it was recorded"));
+            }
+            return;
+        }
+        host.log(
+                System.Logger.Level.ERROR,
+                "graph " + id + ": a result could not be read from the journal: " + answer.reason());
+        if (answer instanceof StoreAnswer.Failed) {
+            host.reply(client, new ClientReply.ResultMissing("the journal could not be read: " + answer.reason()));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.api.GraphId;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.host.StoreAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Moves away the stored results of an earlier graph with this id, so that they are not taken for results of this one. Meanwhile
+ * the submission and all later requests are held back. While the store is unavailable, the submission gets no answer, so its sender
+ * repeats it. Any other failure refuses it.
+ */
+public final class StaleResultCleanup {
+    private final GraphContext graph;
+    private final Consumer<GraphCommand> supervisor;
+    private final List<GraphCommand> held = new ArrayList<>();
+    private boolean isClear;
+
+    /** @param supervisor takes the commands that were held back */
+    public StaleResultCleanup(GraphContext graph, Consumer<GraphCommand> supervisor) {
+        this.graph = graph;
+        this.supervisor = supervisor;
+    }
+
+    public boolean isUnderWay() {
+        return !held.isEmpty();
+    }
+
+    /** Whether a command is held back or refused. */
+    public boolean intercepts(GraphCommand command) {
+        if (isUnderWay()) {
+            return held.add(command);
+        }
+        if (isClear
+                || !ClientChanges.isOfSubmission(command)
+                || graph.scheduler().isBegun()
+                || graph.host().space().isAtLeast(SpaceLevel.NO_ADMISSION)) {
+            return false;
+        }
+        return graph.host()
+                .files()
+                .setAside(graph.onExternalReply(this::release))
+                .map(answer -> refuses(command, answer))
+                .orElseGet(() -> held.add(command));
+    }
+
+    private void release(StoreAnswer<GraphId> answer) {
+        List<GraphCommand> commands = List.copyOf(held);
+        held.clear();
+        isClear = answer instanceof StoreAnswer.Done;
+        for (GraphCommand command : commands) {
+            if (!ClientChanges.isOfSubmission(command) || !refuses(command, answer)) {
+                supervisor.accept(command);
+            }
+        }
+        isClear = false;
+    }
+
+    private boolean refuses(GraphCommand submission, StoreAnswer<GraphId> answer) {
+        if (answer instanceof StoreAnswer.Unknown) {
+            graph.warn("the submission of graph " + graph.id() + " waits: " + answer.reason());
+        } else if (answer instanceof StoreAnswer.Failed) {
+            graph.host()
+                    .reply(((GraphCommand.OfClient) submission).replyTo(), new ClientReply.Refused(answer.reason()));
+        }
+        return !(answer instanceof StoreAnswer.Done);
+    }
+}

@@ -1,0 +1,66 @@
+package io.akkord.execution.checkpoint;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.core.await.Given;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.supervisor.host.GraphFiles;
+import io.akkord.core.supervisor.host.StoreAnswer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Gives a supervisor access to its graph's files without blocking it.
+ *
+ * @param blocking runs the operations that write whole values
+ * @param ordered runs an operation after all earlier ones for the same graph id
+ */
+public record StoredGraphFiles(GivenValues values, Executor blocking, Function<Runnable, CompletionStage<Void>> ordered)
+        implements GraphFiles {
+    @Override
+    public void put(int number, Supplier<byte[]> value, Consumer<StoreAnswer<Given>> answer) {
+        answerOf(CompletableFuture.supplyAsync(() -> values.put(number, value.get()), blocking))
+                .thenAccept(answer);
+    }
+
+    @Override
+    public void hold(
+            int number, GraphId owner, ClientReply.ResultStored result, Consumer<StoreAnswer<Optional<Given>>> answer) {
+        answerOf(CompletableFuture.supplyAsync(
+                        () -> values.hold(number, owner, result.task(), result.digest()), blocking))
+                .thenAccept(answer);
+    }
+
+    @Override
+    public void release(int number) {
+        CompletionStage<Void> unused = ordered.apply(() -> values.release(number));
+    }
+
+    @Override
+    public Optional<StoreAnswer<GraphId>> setAside(Consumer<StoreAnswer<GraphId>> later) {
+        GraphId graph = values.graph();
+        CompletionStage<StoreAnswer<GraphId>> answer =
+                answerOf(ordered.apply(() -> values.store().setAside(graph)).thenApply(done -> graph));
+        if (answer.toCompletableFuture().isDone()) {
+            return Optional.of(answer.toCompletableFuture().join());
+        }
+        answer.thenAccept(later);
+        return Optional.empty();
+    }
+
+    /** An error such as a lack of memory says nothing about the store. */
+    private static <T> CompletionStage<StoreAnswer<T>> answerOf(CompletionStage<T> operation) {
+        return operation.<StoreAnswer<T>>thenApply(StoreAnswer.Done::new).exceptionally(error -> {
+            Throwable cause = Results.causeOf(error);
+            String reason = String.valueOf(cause.getMessage());
+            return cause instanceof StoreAwayException || cause instanceof Error
+                    ? new StoreAnswer.Unknown<>(reason)
+                    : new StoreAnswer.Failed<>(reason);
+        });
+    }
+}

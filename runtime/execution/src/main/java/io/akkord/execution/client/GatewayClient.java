@@ -1,0 +1,319 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.Results;
+import io.akkord.core.access.Pass;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.execution.call.CommitBarrier;
+import io.akkord.execution.coordination.CoordinationClient;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the gateways of a cluster, one after the other if one does not answer. Every question is idempotent, so asking
+ * again is safe. It outlives its actor system: what was not answered is asked by the next one. Whoever waits is told when the
+ * session is closed. Safe for use by several threads.
+ */
+public abstract class GatewayClient implements AutoCloseable {
+
+    /** How long one try may take. */
+    private static final Duration TRY = Duration.ofSeconds(3);
+
+    /** As {@link #TRY}, for answers that come when something has happened. */
+    private static final Duration LONG_TRY = Duration.ofSeconds(10);
+
+    private final KnownVersion version = new KnownVersion(this);
+
+    /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
+
+    /** How often a question is asked that nobody answers. */
+    private enum Persistence {
+        ONCE,
+        WITHIN_PATIENCE,
+        ENDLESS
+    }
+
+    /** Asks once, and fails with a {@link TimeoutException} if nobody answers. */
+    private interface Attempt<T> {
+        CompletionStage<T> make(Gateways gateways, int way);
+    }
+
+    /** One question until its answer. */
+    private final class Question<T> {
+        final long order = asked.incrementAndGet();
+        final Attempt<T> attempt;
+        final Persistence persistence;
+        final long since = runtime.nanos();
+        final CompletableFuture<T> answer = new CompletableFuture<>();
+        final AtomicInteger tries = new AtomicInteger();
+
+        Question(Attempt<T> attempt, Persistence persistence) {
+            this.attempt = attempt;
+            this.persistence = persistence;
+        }
+
+        /** Whether nobody waits for another try, nor has any answered. */
+        boolean isLast(int number) {
+            return !answer.isDone() && tries.get() == number;
+        }
+
+        boolean hasTime() {
+            return persistence == Persistence.ENDLESS
+                    || (persistence == Persistence.WITHIN_PATIENCE && !runtime.isOver(patience, since));
+        }
+    }
+
+    private final AtomicLong asked = new AtomicLong();
+    private final Duration patience;
+    private final Optional<Supplier<Pass>> pass;
+    private final Set<Question<?>> pending = ConcurrentHashMap.newKeySet();
+    private final ClientRuntime runtime;
+    private volatile @Nullable String ended;
+    private volatile @Nullable ClusterUnavailableException refusal;
+    private @Nullable CoordinationClient coordination;
+
+    /**
+     * @param patience how long questions are repeated before {@link ClusterUnavailableException}
+     * @param pass proves the client's name
+     */
+    protected GatewayClient(ClientRuntime runtime, Duration patience, Optional<Supplier<Pass>> pass) {
+        this.runtime = runtime;
+        this.patience = patience;
+        this.pass = pass;
+    }
+
+    /** Returns another object after the transport has restarted. */
+    protected abstract Gateways gateways();
+
+    public abstract CoordinationClient newCoordinationClient();
+
+    /** Repeats all open questions at once, because they are known to be lost. */
+    public void askAgain() {
+        openQuestions().forEach(this::tryOnce);
+    }
+
+    private List<Question<?>> openQuestions() {
+        return pending.stream()
+                .sorted(Comparator.comparingLong(question -> question.order))
+                .toList();
+    }
+
+    ClientRuntime runtime() {
+        return runtime;
+    }
+
+    /** Wraps an answer for the user. */
+    public <T> CompletionStage<T> forUser(CompletionStage<T> answer) {
+        CompletionStage<T> future = new UserFuture<>(answer, runtime);
+        runtime.settle();
+        return future;
+    }
+
+    /** Waits for the last answer of a user's request. */
+    <T> T finish(CompletionStage<T> answer) {
+        try {
+            return runtime.await(answer);
+        } finally {
+            runtime.settle();
+        }
+    }
+
+    /** For whoever has asked them for so long by another way. */
+    public ClusterUnavailableException unavailable(Duration waited) {
+        ClusterUnavailableException refused = refusal;
+        return refused != null
+                ? refused
+                : new ClusterUnavailableException(Objects.requireNonNullElseGet(ended, () -> silence(waited)));
+    }
+
+    private String silence(Duration waited) {
+        return "no coordinator answered within " + waited.toSeconds() + " s at "
+                + gateways().describe()
+                + "? Start one with: akkord node --role coordinator, or set akkord.host to another address";
+    }
+
+    /**
+     * Sends without waiting for an answer.
+     *
+     * @return to be called if there is none: what comes next then goes another way
+     */
+    public Runnable tell(String graph, GraphCommand command) {
+        return tell(new GatewayCommand.ToGraph(graph, command));
+    }
+
+    public Runnable tell(GatewayCommand command) {
+        Gateways present = gateways();
+        int way = present.way();
+        present.tell(way, signed(command));
+        return () -> present.avoid(way);
+    }
+
+    /** As it is now: its file may be renewed. */
+    public Optional<Pass> pass() {
+        return pass.map(Supplier::get);
+    }
+
+    private GatewayCommand signed(GatewayCommand command) {
+        return pass().<GatewayCommand>map(own -> new GatewayCommand.Signed(own, command))
+                .orElse(command);
+    }
+
+    /** That of the session; made when it is first wanted. */
+    public synchronized CoordinationClient coordination() {
+        if (coordination == null) {
+            coordination = newCoordinationClient();
+        }
+        if (ended != null) {
+            endCoordination(String.valueOf(ended));
+        }
+        return coordination;
+    }
+
+    private synchronized void endCoordination(String why) {
+        if (coordination != null) {
+            coordination.close(why);
+        }
+    }
+
+    /** Runs something a little later, when there may be another actor system. */
+    public void later(Runnable again) {
+        runtime.after(BETWEEN_TRIES).execute(again);
+    }
+
+    public CompletionStage<ClientReply> ask(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
+        return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), TRY);
+    }
+
+    /** As {@link #ask}, for answers that take longer to find. */
+    public CompletionStage<ClientReply> ask(
+            String graph, Function<Recipient<ClientReply>, GraphCommand> question, Duration tryTime) {
+        return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), tryTime);
+    }
+
+    /** As {@link #ask}, for answers that come when something has happened: waits for ever, asking again now and then. */
+    public CompletionStage<ClientReply> await(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
+        return toGateway(
+                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS);
+    }
+
+    /** As {@link #await}, but fails if nothing has happened after one long try. */
+    CompletionStage<ClientReply> awaitOnce(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
+        return toGateway(
+                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ONCE);
+    }
+
+    public CompletionStage<ClientReply> askGateway(
+            Function<Recipient<ClientReply>, GatewayCommand> question, Duration tryTime) {
+        return toGateway(question, tryTime, Persistence.WITHIN_PATIENCE);
+    }
+
+    /** Repeats a question that does not go through a gateway, while it fails with a {@link TimeoutException}. */
+    <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> question) {
+        return start(new Question<T>((present, way) -> question.get(), Persistence.WITHIN_PATIENCE));
+    }
+
+    private CompletionStage<ClientReply> toGateway(
+            Function<Recipient<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
+        CommitBarrier.await();
+        return start(
+                new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence));
+    }
+
+    private <T> CompletionStage<T> start(Question<T> question) {
+
+        pending.add(question);
+        CompletionStage<T> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
+        if (ended == null) {
+            tryOnce(question);
+        } else {
+            fail(question, String.valueOf(ended));
+        }
+        return answer;
+    }
+
+    private <T> void tryOnce(Question<T> question) {
+        Gateways present = gateways();
+        int way = present.way();
+        int number = question.tries.incrementAndGet();
+        try {
+            question.attempt.make(present, way).whenComplete((reply, error) -> {
+                if (reply != null) {
+                    question.answer.complete(reply);
+                } else {
+                    unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
+                }
+            });
+        } catch (IllegalStateException e) {
+            // The actor system has ended.
+            unanswered(question, number, new TimeoutException(), () -> {});
+        } catch (RuntimeException e) {
+            fail(question, e.toString());
+        }
+    }
+
+    private void unanswered(Question<?> question, int number, Throwable error, Runnable avoid) {
+        if (!(error instanceof TimeoutException)) {
+            fail(question, String.valueOf(error));
+        } else if (!question.hasTime()) {
+            fail(question, silence(patience));
+        } else if (question.isLast(number)) {
+            avoid.run();
+            later(() -> {
+                if (question.isLast(number)) {
+                    tryOnce(question);
+                }
+            });
+        }
+    }
+
+    private void fail(Question<?> question, String why) {
+        ClusterUnavailableException refused = refusal;
+        question.answer.completeExceptionally(refused != null ? refused : new ClusterUnavailableException(why));
+    }
+
+    protected void end(String why) {
+        if (ended == null) {
+            ended = why + "; an unfinished named graph is kept: on a cluster it continues to run and you can attach to"
+                    + " it, and in a local session it resumes when you submit it again";
+        }
+        openQuestions().forEach(question -> fail(question, String.valueOf(ended)));
+        endCoordination(why);
+    }
+
+    /** Nothing is to be asked here, as the cluster runs another version. */
+    protected void refuse(ClusterUnavailableException why) {
+        refusal = why;
+        end(String.valueOf(why.getMessage()));
+    }
+
+    /** Whether nothing can be asked any more. */
+    public boolean isClosed() {
+        return ended != null;
+    }
+
+    @Override
+    public void close() {
+        end("the session is closed");
+    }
+
+    public KnownVersion version() {
+        return version;
+    }
+}

@@ -1,0 +1,111 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.CurrentSession;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Cancels and retries one graph, and replaces its code. Safe for use by several threads. */
+record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<GraphStatus>> status) {
+
+    private static final Duration CLEAN_UP_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    CompletionStage<GraphStatus> terminate(String reason) {
+        return gateway.ask(id.value(), client -> new GraphCommand.CancelGraph(reason, client))
+                .thenApply(this::accepted);
+    }
+
+    /** A task does not wait for the clean-up, which may need its slot. */
+    CompletionStage<GraphStatus> cancel(String reason) {
+        boolean waits = !CurrentSession.isBound();
+        return supports(ClusterFeature.CLEAN_UP)
+                .thenCompose(mayCleanUp -> mayCleanUp
+                        ? gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client))
+                                .thenApply(this::accepted)
+                        : terminate(reason))
+                .thenCompose(now ->
+                        waits ? cleanedUp(now, gateway.runtime().nanos()) : CompletableFuture.completedStage(now));
+    }
+
+    CompletionStage<Boolean> supports(ClusterFeature feature) {
+        return gateway.version().supports(feature);
+    }
+
+    private CompletionStage<GraphStatus> cleanedUp(GraphStatus now, long since) {
+        return now.state().isFinal() || gateway.runtime().isOver(CLEAN_UP_PATIENCE, since)
+                ? CompletableFuture.completedStage(now)
+                : soon(status).thenCompose(next -> cleanedUp(next, since));
+    }
+
+    CompletionStage<GraphStatus> retry(String by) {
+        if (id.isTransient() || StandingGraphs.streamOf(id.value()).isPresent()) {
+            return refused(
+                    id.isTransient()
+                            ? "graph " + id + " has no journal to resume from; submit it again"
+                            : "graph " + id + " is a round of a stream; start the stream again");
+        }
+        return supports(ClusterFeature.GRAPH_RETRY)
+                .thenCompose(mayRetry -> mayRetry ? status.get() : refused(ClusterFeature.GRAPH_RETRY.refusal()))
+                .thenCompose(now -> now.state() == GraphStatus.State.FAILED
+                        ? retry(by, now.epoch())
+                        : refused("graph " + id + " is " + now.state()
+                                + " and has not failed, so there is nothing to retry"));
+    }
+
+    private CompletionStage<GraphStatus> retry(String by, long epoch) {
+        return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
+    }
+
+    CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {
+        if (code.hash().isEmpty() || id.isTransient()) {
+            return refused(
+                    id.isTransient()
+                            ? "graph " + id + " has no journal; submit it again with the new code"
+                            : "this session sends no code, so it cannot replace the code of graph " + id
+                                    + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
+        }
+        return supports(ClusterFeature.CODE_REPLACEMENT)
+                .thenCompose(
+                        mayReplace -> mayReplace ? status.get() : refused(ClusterFeature.CODE_REPLACEMENT.refusal()))
+                .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
+    }
+
+    /** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
+    private CompletionStage<GraphStatus> askTwoLives(Function<Recipient<ClientReply>, GraphCommand> request) {
+        return gateway.ask(id.value(), request)
+                .thenCompose(reply -> reply instanceof ClientReply.Status
+                        ? soon(() -> askTwoLives(request))
+                        : CompletableFuture.completedStage(accepted(reply)));
+    }
+
+    private CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
+        return CompletableFuture.supplyAsync(request, gateway.runtime().after(PAUSE))
+                .thenCompose(answer -> answer);
+    }
+
+    private static CompletionStage<GraphStatus> refused(String why) {
+        return CompletableFuture.failedStage(new GraphRejectedException(why));
+    }
+
+    GraphStatus accepted(ClientReply reply) {
+        if (!(reply instanceof ClientReply.Accepted accepted)) {
+            throw ResultFetcher.exception(reply);
+        }
+        if (accepted.status().epoch() == 0) {
+            throw ResultFetcher.unknown(id);
+        }
+        return accepted.status();
+    }
+}

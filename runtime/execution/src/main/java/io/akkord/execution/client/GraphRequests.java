@@ -1,0 +1,90 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
+import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.Task;
+import io.akkord.core.await.OutsideValues;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.value.type.Supertypes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** What a session asks of graphs that it need not have submitted. Each returns when the journal holds it. Thread-safe. */
+public record GraphRequests(Session session, GatewayClient gateway, Submitter submitter) {
+
+    /** Whoever scatters an equal value sends the same signal. */
+    private static final long SCATTERING = 0;
+
+    void signal(GraphId graph, long id, String name, Object value, ValueEncoder encoder) {
+        submitter.beginning(graph.value()).ifPresent(gateway.runtime()::await);
+        send(graph, id, name, value, OutsideValues.signal(name, value, encoder));
+    }
+
+    <T> Task<T> scatter(T value, ValueEncoder encoder) {
+        byte[] encoded = OutsideValues.scattered(value, encoder);
+        GraphId id = OutsideValues.scatteredAs(encoded);
+        if (StandingGraphs.openScattered(session, id)) {
+            send(id, SCATTERING, StandingGraphs.VALUE, value, encoded);
+        }
+        return Task.of(id, StandingGraphs.VALUE);
+    }
+
+    private void send(GraphId graph, long id, String name, Object value, byte[] bytes) {
+        Submitter.Encoded encoded = Submitter.Encoded.of(bytes);
+        List<String> types = Supertypes.of(value);
+        GraphStatus status = gateway.finish(submitter.send(
+                graph.value(),
+                (index, part, client) -> new GraphCommand.SignalPart(id, index, part, client),
+                encoded,
+                (last, client) -> new GraphCommand.SendSignal(
+                        id, name, types, encoded.parts().size(), encoded.digest(), last, client)));
+        if (status.epoch() == 0) {
+            throw ResultFetcher.unknown(graph);
+        }
+    }
+
+    GraphHandle<Void> schedule(String name, Schedule times, byte[] run) {
+        GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
+        expect(
+                gateway,
+                ClientReply.Accepted.class,
+                gateway.ask(
+                        schedule.id().value(),
+                        client -> new GraphCommand.SetSchedule(
+                                times.cron(), times.zone().getId(), run, client)));
+        new StaleRuns(session, gateway, submitter).replace(schedule.id().value(), run);
+        return schedule;
+    }
+
+    void delete(GraphId graph) {
+        expect(
+                gateway,
+                ClientReply.Accepted.class,
+                gateway.ask(graph.value(), client -> new GraphCommand.CancelGraph("it was deleted", client)));
+        deleteEnded(gateway, graph);
+    }
+
+    public static void deleteEnded(GatewayClient gateway, GraphId graph) {
+        expect(
+                gateway,
+                ClientReply.Deleted.class,
+                gateway.askGateway(
+                        client -> new GatewayCommand.DeleteGraph(graph.value(), client), Duration.ofSeconds(3)));
+    }
+
+    private static void expect(
+            GatewayClient gateway, Class<? extends ClientReply> kind, CompletionStage<ClientReply> answer) {
+        ClientReply reply = gateway.finish(answer);
+        if (!kind.isInstance(reply)) {
+            throw ResultFetcher.exception(reply);
+        }
+    }
+}

@@ -1,0 +1,307 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.Graph;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
+import io.akkord.api.Task;
+import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.access.StreamOwnership;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.message.DurationText;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.trace.GraphSpans;
+import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
+final class GraphStarter {
+
+    /** How often a call begins again that its cluster does not know any more. */
+    private static final int MOST_LOSSES = 3;
+
+    /** Outputs whose results are asked for with the submission. */
+    private static final int MOST_EARLY = 4;
+
+    private final GatewayClient gateway;
+    private final ValueCodec codec;
+    private final IntFunction<ValueEncoder> encoders;
+    private final ResultFetcher fetcher;
+    private final Submitter submitter;
+    private final GraphNames names;
+    private final PendingCalls calls;
+
+    GraphStarter(
+            GatewayClient gateway,
+            ValueCodec codec,
+            IntFunction<ValueEncoder> encoders,
+            ResultFetcher fetcher,
+            Submitter submitter) {
+        this.gateway = gateway;
+        this.codec = codec;
+        this.encoders = encoders;
+        this.fetcher = fetcher;
+        this.submitter = submitter;
+        this.names = new GraphNames(gateway.runtime()::unique);
+        this.calls = new PendingCalls(gateway.runtime());
+    }
+
+    <T> T compute(Task<T> task) {
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted()));
+    }
+
+    <T> T compute(Task<T> task, Duration limit) {
+        long began = gateway.runtime().nanos();
+        CompletionStage<Integer> version = gateway.version().current();
+        if (!Results.awaitAny(List.of(version), limit)) {
+            throw new WaitTimeoutException("no coordinator answered within " + DurationText.of(limit)
+                    + ", so the tasks were not submitted; increase the timeout, or check that the cluster is up");
+        }
+        gateway.runtime().await(version);
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
+    }
+
+    private <T> T call(Task<T> task, Function<Submitted<T>, T> result) {
+        Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
+        for (int losses = 0; losses < MOST_LOSSES; losses++) {
+            try {
+                return result.apply(submitted);
+            } catch (GraphNotFoundException lost) {
+                // Its caller waits, so nobody has deleted it: a failover of the journal's database has lost all of it.
+                submitted = startOne(
+                        task, GraphOptions.DEFAULT.withId(submitted.graph().id().value()));
+            }
+        }
+        return result.apply(submitted);
+    }
+
+    <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
+        return submit(Graph.of(task), options, GraphStarter::only);
+    }
+
+    GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
+        return submit(graph, options, outputs -> outputs);
+    }
+
+    private enum Purpose {
+        /** The caller waits for the result. */
+        CALL,
+        /** The caller waits until the journal has the graph. */
+        SUBMISSION
+    }
+
+    /** A graph that is on its way. */
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, int version) {}
+
+    private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+        IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
+        Submitted<T> submitted = submission.apply(ClusterVersion.NEWEST);
+        return options.id().isPresent() ? acceptedInAnyVersion(submitted, submission) : accepted(submitted);
+    }
+
+    /** A name may belong to the graph that an older version built for the same program, which then continues. */
+    private <T> GraphHandle<T> acceptedInAnyVersion(Submitted<T> submitted, IntFunction<Submitted<T>> submission) {
+        try {
+            return accepted(submitted);
+        } catch (GraphRejectedException refused) {
+            try {
+                OptionalInt former = formerVersionOf(submitted);
+                if (former.isPresent()) {
+                    return acceptedInAnyVersion(submission.apply(former.getAsInt()), submission);
+                }
+            } catch (ClusterUnavailableException unknown) {
+                throw unknown;
+            } catch (AkkordException otherWork) {
+                refused.addSuppressed(otherWork);
+            }
+            throw refused;
+        }
+    }
+
+    /** Returns the older version in which a refused graph may have been stored. A pruned name has none, so all are tried. */
+    private OptionalInt formerVersionOf(Submitted<?> refused) {
+        if (!ClusterFeature.CODE_DOWNLOAD.isIn(refused.version())) {
+            return OptionalInt.empty();
+        }
+        ClientReply reply = askProgram(refused.graph().id().value());
+        if (reply instanceof ClientReply.Program stored) {
+            return stored.code().stream()
+                    .mapToInt(ProgramCode::readableVersion)
+                    .filter(version -> version < refused.version())
+                    .findFirst();
+        }
+
+        // This fails for a free name, under which the former tasks must not start.
+        gateway.runtime().await(refused.graph().status());
+        return OptionalInt.of(refused.version() - 1);
+    }
+
+    private <T> GraphHandle<T> accepted(Submitted<T> submitted) {
+        gateway.finish(submitted.accepted());
+        return submitted.graph();
+    }
+
+    private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
+        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, ClusterVersion.NEWEST);
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
+    private static <T> T only(Map<String, Object> outputs) {
+        return (T) outputs.values().iterator().next();
+    }
+
+    private <T> Submitted<T> start(
+            Graph graph,
+            GraphOptions options,
+            Function<Map<String, Object>, T> shape,
+            Purpose purpose,
+            int highestVersion) {
+        GraphId id = asked(names.of(options, prefixOf(graph)));
+        if (options.id().isPresent()) {
+            wake(id);
+        } else if (gateway.gateways().isAlone()) {
+            gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
+        }
+        ValueEncoder encoder = encoderOf(id, highestVersion);
+        GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
+        GraphOptions journaled = options.withoutId();
+        long life = names.life(id);
+        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
+        CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
+            Submitter.Encoded encoded = Submitter.Encoded.of(labelled(traced));
+            CompletionStage<GraphStatus> sent = submitter.send(
+                    id.value(),
+                    0,
+                    encoded,
+                    (last, client) -> new GraphCommand.SubmitGraph(
+                            encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+            early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
+            return sent;
+        });
+        GraphHandle<T> handle = new ClusterGraphHandle<>(
+                gateway,
+                fetcher,
+                id,
+                shape,
+                Optional.of(List.copyOf(graph.outputs().keySet())),
+                early,
+                this::program);
+        return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()));
+    }
+
+    private static GraphSegment labelled(GraphSegment segment) {
+        return QueryLabel.current()
+                .filter(any ->
+                        ClusterFeature.QUERY_LABELS.isIn(segment.program().readableVersion()))
+                .map(label -> segment.withProgram(segment.program().forQuery(label)))
+                .orElse(segment);
+    }
+
+    /** The id of a request to a stream says what is asked, to the guard and in the audit trail. */
+    private static String prefixOf(Graph graph) {
+        return graph.outputs().values().stream()
+                .findFirst()
+                .flatMap(Task::key)
+                .filter(key -> StreamOwnership.roundOfRequest(key).isPresent())
+                .map(key -> key + ".")
+                .orElse("g-");
+    }
+
+    private ValueEncoder encoderOf(GraphId id, int highestVersion) {
+        return StreamOwnership.roundOfRequest(id.value())
+                .map(this::programOf)
+                .<ValueEncoder>map(program ->
+                        new OperationEncoder(codec.forCluster(program.readableVersion()), program, gateway.version()))
+                .orElseGet(() -> encoders.apply(highestVersion));
+    }
+
+    ProgramCode programOf(String graph) {
+        ClientReply reply = askProgram(graph);
+        if (!(reply instanceof ClientReply.Program program)) {
+            throw ResultFetcher.exception(reply);
+        }
+        ProgramCode code = program.code().orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
+        // A newer client may have submitted it, and this one must be able to read the results of its own graphs.
+        return code.reading(Math.min(code.readableVersion(), ClusterVersion.NEWEST));
+    }
+
+    private ClientReply askProgram(String graph) {
+        return gateway.runtime().await(gateway.ask(graph, GraphCommand.GetProgram::new));
+    }
+
+    /** The graph runs also while the application starts or stops, as the caller may wait for it. */
+    private GraphId asked(GraphId id) {
+        codec.instances().gate().askedFor(id.value());
+        return id;
+    }
+
+    /** The graph's supervisor begins, and reads its journal, while the graph is compiled here. */
+    private void wake(GraphId id) {
+        gateway.tell(id.value(), new GraphCommand.GetStatus(gateway.gateways().nobody()));
+    }
+
+    private Map<String, CompletionStage<ClientReply>> askEarly(
+            GraphId id, Submitter.Encoded encoded, Set<String> outputs) {
+        if (encoded.parts().size() > 1 || outputs.size() > MOST_EARLY) {
+            return Map.of();
+        }
+        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
+        outputs.forEach(name -> early.put(name, fetcher.askEarly(id, name)));
+        return early;
+    }
+
+    GraphHandle<Map<String, Object>> attach(GraphId id) {
+        return new ClusterGraphHandle<>(
+                gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
+    }
+
+    OpenGraph open(GraphOptions options) {
+        GraphId id = asked(names.of(options, "open-"));
+        GraphCompiler compiler = new GraphCompiler(
+                encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
+        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, names.life(id), options);
+    }
+
+    /** A graph that is opened again must be given the tasks that it was given before. */
+    private int storedVersion(GraphId id) {
+        if (!gateway.runtime().await(gateway.version().supports(ClusterFeature.CODE_DOWNLOAD))) {
+            return ClusterVersion.OLDEST;
+        }
+        // If the question is refused, so is the submission, with a better reason.
+        return askProgram(id.value()) instanceof ClientReply.Program stored
+                ? stored.code().map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST)
+                : ClusterVersion.NEWEST;
+    }
+
+    private ProgramCode program() {
+        return encoders.apply(ClusterVersion.NEWEST).program();
+    }
+
+    CompletionStage<Void> endCalls() {
+        return calls.end();
+    }
+}

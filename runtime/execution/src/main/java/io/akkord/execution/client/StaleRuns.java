@@ -1,0 +1,98 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
+import io.akkord.api.Session;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.GraphCommand;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the runs of a schedule that were submitted with its former work after a deploy, and so wait for code that is gone. Only a run
+ * of which no operation has run is replaced.
+ */
+record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
+    /** A run that has just been submitted is watched so long, because its worker may be about to refuse it. */
+    private static final Duration WATCH = Duration.ofSeconds(2);
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final DateTimeFormatter DUE = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
+    private static final Logger LOG = LoggerFactory.getLogger(StaleRuns.class);
+
+    /** @param run the encoded segment that the schedule has now */
+    void replace(String schedule, byte[] run) {
+        long began = gateway.runtime().nanos();
+        GraphFilter unfinished = GraphFilter.ALL.withPrefix(schedule + ".").withStates(GraphStatus.State.RUNNING);
+        try {
+            for (GraphStatus listed : gateway.finish(session.graphs(unfinished))) {
+                Optional<Instant> due = dueOf(schedule, listed.id());
+                if (due.isPresent() && isReplaceable(gateway.finish(settled(listed.id(), began)))) {
+                    replace(listed.id(), due.get(), run);
+                }
+            }
+        } catch (AkkordException e) {
+            LOG.warn(
+                    "the runs of schedule {} that wait for its former code could not be replaced: {}",
+                    schedule,
+                    e.getMessage());
+        }
+    }
+
+    private static Optional<Instant> dueOf(String schedule, GraphId run) {
+        try {
+            Instant due = DUE.parse(run.value().substring(schedule.length() + 1), Instant::from);
+            return Optional.of(due)
+                    .filter(time -> Schedule.runOf(schedule, time).equals(run));
+        } catch (DateTimeException otherGraph) {
+            return Optional.empty();
+        }
+    }
+
+    /** The status once the run has got beyond its due time or says what it waits for, or when the time to watch is over. */
+    private CompletionStage<GraphStatus> settled(GraphId run, long began) {
+        return session.attach(run)
+                .status()
+                .thenCompose(status -> status.state().isFinal()
+                                || status.recorded() > 1
+                                || isReplaceable(status)
+                                || gateway.runtime().isOver(WATCH, began)
+                        ? CompletableFuture.completedStage(status)
+                        : CompletableFuture.supplyAsync(
+                                        () -> run, gateway.runtime().after(PAUSE))
+                                .thenCompose(again -> settled(again, began)));
+    }
+
+    private void replace(GraphId id, Instant due, byte[] run) {
+        session.delete(id);
+        Submitter.Encoded encoded = Submitter.Encoded.of(run);
+        gateway.finish(submitter.send(
+                id.value(),
+                0,
+                encoded,
+                (last, client) -> new GraphCommand.SubmitGraph(
+                        encoded.parts().size(),
+                        encoded.digest(),
+                        GraphOptions.DEFAULT,
+                        false,
+                        due.toEpochMilli(),
+                        last,
+                        client)));
+    }
+
+    private static boolean isReplaceable(GraphStatus status) {
+        return status.attribute(AttributeKeys.REPLACEABLE).orElse(false);
+    }
+}
