@@ -131,7 +131,6 @@
               </archive>
               <excludes>
                 <exclude>io/akkord/persistence/audit/**</exclude>
-                <exclude>io/akkord/persistence/catalogue/**</exclude>
                 <exclude>%regex[io/akkord/persistence/checkpoint/(?!StoreMarker|StoreAwayException|CheckpointException).*]</exclude>
                 <exclude>io/akkord/persistence/compat/**</exclude>
                 <exclude>io/akkord/persistence/ledger/**</exclude>

@@ -2,7 +2,8 @@ package io.akkord.actors.catalogue;
 
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
-import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.core.catalogue.Catalogue;
+import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.GraphHistories;
@@ -92,11 +93,11 @@ final class IndexedGraphs {
     }
 
     /** Replaces the graphs that the catalogue has. */
-    void giveTo(CatalogueState state) {
+    void giveTo(Catalogue catalogue) {
         Map<String, CatalogueState.Closed> oldestFirst = new LinkedHashMap<>();
         ended.sort(Comparator.comparingLong(each -> each.getValue().endedMillis()));
         ended.forEach(each -> oldestFirst.put(each.getKey(), each.getValue()));
-        state.take(open, oldestFirst);
+        catalogue.load(open, oldestFirst);
     }
 
     /** The graphs whose deletion was broken off. */

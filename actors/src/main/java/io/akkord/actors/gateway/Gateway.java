@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.connection.DirectConnections;
@@ -13,33 +12,30 @@ import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.core.name.UserNames;
+import io.akkord.core.catalogue.CatalogueRequests;
 import io.akkord.core.protocol.CatalogueCommand;
-import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.GatewayCommand;
-import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.IndexUnusableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /** The door of a node for clients: passes commands to supervisors wherever they are, and gathers listings. */
 public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     private final ActorRef<CatalogueCommand> catalogue;
+    private final CatalogueRequests requests;
     private final NodeLeaving leaving;
     private final ActorRef<GatewayCommand> code;
     private final Supervisors supervisors;
@@ -53,6 +49,11 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
             NodeLeaving leaving) {
         super(context);
         this.catalogue = catalogue;
+        ActorRef<GatewayCommand> self = context.getSelf();
+        this.requests = new CatalogueRequests(
+                ActorRecipient.of(catalogue),
+                (graph, command) -> self.tell(new GatewayCommand.ToGraph(graph, command)),
+                this::ask);
         this.leaving = leaving;
         this.code = code;
         this.index = index;
@@ -113,7 +114,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     /** Only a coordinator can free a name. Without an answer the client asks again. */
     private Behavior<GatewayCommand> onDelete(GatewayCommand.DeleteGraph delete) {
         if (index.isPresent()) {
-            prune(delete.graph(), delete.replyTo(), () -> free(index.get(), new GraphId(delete.graph())));
+            requests.delete(delete, (graph, then) -> freeName(index.get(), graph, delete.replyTo(), then));
             return this;
         }
         List<Address> coordinators = Members.coordinators(getContext().getSystem());
@@ -124,41 +125,24 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         return this;
     }
 
-    private static CompletionStage<?> free(GraphIndex index, GraphId graph) {
-        return UserNames.mayBe(graph) ? index.freeName(graph, Long.MAX_VALUE) : CompletableFuture.completedStage(graph);
+    private static void freeName(GraphIndex index, GraphId graph, Recipient<ClientReply> client, Runnable then) {
+        index.freeName(graph, Long.MAX_VALUE).whenComplete((done, error) -> {
+            if (error == null) {
+                then.run();
+            } else if (Results.causeOf(error) instanceof IndexUnusableException lasting) {
+                client.tell(new ClientReply.Damaged(String.valueOf(lasting.getMessage())));
+            }
+        });
     }
 
     private Behavior<GatewayCommand> onPrune(GatewayCommand.PruneHistory prune) {
-        prune(prune.graph(), prune.replyTo(), () -> CompletableFuture.completedStage(prune));
+        requests.prune(prune);
         return this;
     }
 
-    /** @param afterwards is done when the history is gone, before the client is told */
-    private void prune(String graph, Recipient<ClientReply> client, Supplier<CompletionStage<?>> afterwards) {
-        AskPattern.<GatewayCommand, CatalogueCommand>ask(
-                        getContext().getSelf(),
-                        told -> new GatewayCommand.ToGraph(graph, new GraphCommand.PruneGraph(ActorRecipient.of(told))),
-                        Duration.ofSeconds(30),
-                        getContext().getSystem().scheduler())
-                .thenAccept(answer -> {
-                    if (answer instanceof CatalogueCommand.GraphGone) {
-                        catalogue.tell(answer);
-                        afterwards.get().whenComplete((done, error) -> tellDeleted(client, error));
-                    } else {
-                        client.tell(new ClientReply.Refused("graph " + graph
-                                + " cannot be deleted: it has been restarted, has no journal, or its disk is"
-                                + " full; see: akkord status "
-                                + graph));
-                    }
-                });
-    }
-
-    private static void tellDeleted(Recipient<ClientReply> client, @Nullable Throwable error) {
-        if (error == null) {
-            client.tell(new ClientReply.Deleted());
-        } else if (Results.causeOf(error) instanceof IndexUnusableException lasting) {
-            client.tell(new ClientReply.Damaged(String.valueOf(lasting.getMessage())));
-        }
+    private <R> void ask(Consumer<Recipient<R>> question, Duration timeout, Consumer<Optional<R>> then) {
+        Replies.<R>ask(getContext().getSystem(), replyTo -> question.accept(ActorRecipient.of(replyTo)), timeout)
+                .whenComplete((reply, error) -> then.accept(Optional.ofNullable(reply)));
     }
 
     private Behavior<GatewayCommand> onCoordinate(GatewayCommand.Coordinate asked) {
@@ -183,21 +167,12 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private Behavior<GatewayCommand> onList(GatewayCommand.ListAll list) {
-        Recipient<CatalogueReply> listing = ActorRecipient.of(getContext()
-                .<Object>spawnAnonymous(Listing.create(getContext().getSelf(), list.replyTo()))
-                .narrow());
-        catalogue.tell(new CatalogueCommand.ListGraphs(listing));
+        requests.listAll(reply -> Replies.send(list.replyTo(), reply));
         return this;
     }
 
-    /** Without an answer of the catalogue the client asks again. */
     private Behavior<GatewayCommand> onListIds(GatewayCommand.ListIds list) {
-        AskPattern.<CatalogueCommand, CatalogueReply>ask(
-                        catalogue,
-                        asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
-                        Duration.ofSeconds(5),
-                        getContext().getSystem().scheduler())
-                .thenAccept(reply -> list.replyTo().tell(IdPage.of(reply, list)));
+        requests.listIds(list);
         return this;
     }
 }

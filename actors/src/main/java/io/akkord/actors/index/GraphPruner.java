@@ -9,6 +9,7 @@ import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -50,9 +51,6 @@ import org.slf4j.LoggerFactory;
  * several threads.
  */
 public final class GraphPruner {
-
-    /** The most graphs of one batch. */
-    public static final int BATCH = 256;
 
     private static final long PATIENCE_SECONDS = 30;
     private static final Logger LOG = LoggerFactory.getLogger(GraphPruner.class);
@@ -149,7 +147,7 @@ public final class GraphPruner {
 
     private synchronized List<Request> take() {
         List<Request> batch = new ArrayList<>();
-        while (!waiting.isEmpty() && batch.size() < BATCH) {
+        while (!waiting.isEmpty() && batch.size() < Catalogue.PRUNING_BATCH) {
             batch.add(waiting.remove());
         }
         isBusy = !batch.isEmpty();

@@ -10,6 +10,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.PrunedGraph;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.CatalogueCommand;
@@ -95,7 +96,7 @@ public final class IndexEntry {
 
     /** For a command to a graph that has no history: answers it if the name is taken all the same. */
     public Step beforeBeginning(GraphCommand command) {
-        isFree |= command instanceof GraphCommand.SubmitGraph submit && !UserNames.is(id, submit.life());
+        isFree |= PrunedGraph.submitsWithoutName(id, command);
         if (isFree || !(command instanceof GraphCommand.OfClient client)) {
             return Step.GO_ON;
         }

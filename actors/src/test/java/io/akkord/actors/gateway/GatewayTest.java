@@ -101,21 +101,6 @@ class GatewayTest {
     }
 
     @Test
-    void aGraphThatDoesNotAnswerIsListedAsSuch() {
-        TestProbe<GatewayCommand> door = kit.createTestProbe();
-        ActorRef<Object> listing = kit.spawn(Listing.create(door.ref(), ActorRecipient.of(client.ref())));
-        listing.tell(new CatalogueReply.Listing(List.of("silent"), List.of()));
-
-        GraphStatus listed = client.expectMessageClass(ClientReply.Graphs.class, PATIENCE)
-                .graphs()
-                .get(0);
-
-        assertThat(listed.id().value()).isEqualTo("silent");
-        assertThat(listed.state()).isEqualTo(GraphStatus.State.NOT_ANSWERING);
-        assertThat(listed.message()).hasValueSatisfying(text -> assertThat(text).contains("within 3 s"));
-    }
-
-    @Test
     void aListingOfNothingIsEmpty() {
         listing().replyTo().tell(new CatalogueReply.Listing(List.of(), List.of()));
         assertThat(client.expectMessageClass(ClientReply.Graphs.class, PATIENCE).graphs())

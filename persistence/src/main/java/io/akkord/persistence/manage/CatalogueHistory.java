@@ -1,13 +1,13 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.core.catalogue.CatalogueEvent;
+import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.JournalRecordSerializer;
 import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;

@@ -1,5 +1,6 @@
 package io.akkord.persistence.schema;
 
+import io.akkord.core.catalogue.CatalogueEvent;
 import java.util.List;
 
 /** The journal of the catalogue. */

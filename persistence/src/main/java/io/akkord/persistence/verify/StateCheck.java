@@ -1,6 +1,6 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.CatalogueEventSchema;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.persistence.typed.SnapshotAdapter;
-import io.akkord.persistence.schema.CatalogueEvent;
+import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.schema.SchemaException;
 import io.akkord.persistence.schema.StoredBody;

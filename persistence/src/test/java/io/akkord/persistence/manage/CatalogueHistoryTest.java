@@ -3,11 +3,11 @@ package io.akkord.persistence.manage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.LedgerNode;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.History;
-import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.schema.SampleEvents;

@@ -7,6 +7,7 @@ import io.akkord.api.Ordering;
 import io.akkord.api.Schedule;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.core.await.Given;
+import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.CoordinationEvent;
 import io.akkord.core.coordination.Need;

@@ -14,17 +14,20 @@ import io.akkord.core.coordination.Precedence;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.coordination.Request.Phase;
+import io.akkord.core.time.Timers;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link ArbiterClient} with a clock and a thread, which lives only while there is something to say. */
+/** An {@link ArbiterClient} that sends its requests and heartbeats, and lets callers wait for answers without holding a lock. */
 public final class CoordinationClient {
 
     private static final Duration BEAT = Duration.ofMillis(ArbiterClient.BEAT_MILLIS);
@@ -35,7 +38,8 @@ public final class CoordinationClient {
 
     private final ArbiterClient asker;
     private final ArbiterChannel channel;
-    private final ScheduledThreadPoolExecutor sender = new ScheduledThreadPoolExecutor(1, CoordinationClient::thread);
+    private final ClientScheduler scheduler;
+    private final Map<BooleanSupplier, CompletableFuture<Boolean>> waiters = new LinkedHashMap<>();
     private volatile Runnable listener = () -> {};
     private boolean beating;
     private long beats;
@@ -54,18 +58,13 @@ public final class CoordinationClient {
 
     /** @param owner names this client, and no other one ever */
     public CoordinationClient(String owner, ArbiterChannel channel) {
-        this.asker = new ArbiterClient(owner);
-        this.channel = channel;
-        sender.setKeepAliveTime(1, TimeUnit.SECONDS);
-        sender.allowCoreThreadTimeOut(true);
-        sender.setRemoveOnCancelPolicy(true);
+        this(owner, channel, new ThreadScheduler());
     }
 
-    private static Thread thread(Runnable body) {
-        Thread thread = new Thread(null, body, "akkord-coordination", 0, false);
-        thread.setContextClassLoader(CoordinationClient.class.getClassLoader());
-        thread.setDaemon(true);
-        return thread;
+    public CoordinationClient(String owner, ArbiterChannel channel, ClientScheduler scheduler) {
+        this.asker = new ArbiterClient(owner);
+        this.channel = channel;
+        this.scheduler = scheduler;
     }
 
     /** What users have of it, for values of the codec's classes. */
@@ -84,12 +83,14 @@ public final class CoordinationClient {
     }
 
     /** Waits for the places of one try, which has begun then. */
-    public synchronized Permit awaitPermit(List<Limit> limits, int priority) throws InterruptedException {
+    public Permit awaitPermit(List<Limit> limits, int priority) throws InterruptedException {
         Permit permit = new TicketPermit(this, ask(Ask.permit(limits, new Precedence(priority, 0))));
         try {
             while (!permit.isHeld()) {
-                requireService();
-                wait();
+                scheduler.locked(this::requireService);
+                if (!await(permit::isHeld, scheduler::awaitArbiter)) {
+                    throw new InterruptedException();
+                }
             }
             permit.begin();
             return permit;
@@ -100,37 +101,45 @@ public final class CoordinationClient {
         }
     }
 
-    private synchronized Ticket ask(Ask ask) {
-        Ticket ticket = asker.ask(ask);
-        changed();
-        return ticket;
+    private Ticket ask(Ask ask) {
+        return scheduler.get(() -> {
+            Ticket ticket = asker.ask(ask);
+            changed();
+            return ticket;
+        });
     }
 
-    synchronized boolean advance(Ticket ticket, Phase phase) {
-        boolean isOpen = asker.advance(ticket, phase);
-        changed();
-        return isOpen;
+    boolean advance(Ticket ticket, Phase phase) {
+        return scheduler.get(() -> {
+            boolean isOpen = asker.advance(ticket, phase);
+            changed();
+            return isOpen;
+        });
     }
 
-    synchronized void drop(Ticket ticket) {
-        asker.drop(ticket);
-        changed();
+    void drop(Ticket ticket) {
+        scheduler.locked(() -> {
+            asker.drop(ticket);
+            changed();
+        });
     }
 
-    synchronized void leave(Ticket ticket) {
-        if (ticket.isInUse()) {
-            advance(ticket, Phase.AWAY);
-        } else {
-            drop(ticket);
-        }
+    void leave(Ticket ticket) {
+        scheduler.locked(() -> {
+            if (ticket.isInUse()) {
+                advance(ticket, Phase.AWAY);
+            } else {
+                drop(ticket);
+            }
+        });
     }
 
-    synchronized boolean isInUse(Ticket ticket) {
-        return ticket.isInUse();
+    boolean isInUse(Ticket ticket) {
+        return scheduler.get(() -> ticket.isInUse());
     }
 
-    synchronized boolean holds(Ticket ticket) {
-        return asker.holds(ticket, channel.nanoTime());
+    boolean holds(Ticket ticket) {
+        return scheduler.get(() -> asker.holds(ticket, channel.nanoTime()));
     }
 
     /** Asks, and waits for the answer. When the time is over it is still the arbiter who says no: it may just have said yes. */
@@ -142,24 +151,42 @@ public final class CoordinationClient {
         return awaitAnswer(ask, wait);
     }
 
-    private synchronized Ticket awaitAnswer(Ask ask, Duration wait) {
-        if (!closed) {
-            refusal = null;
-        }
-        Ticket ticket = ask(ask);
+    private Ticket awaitAnswer(Ask ask, Duration wait) {
+        long nanos = TimeUnit.NANOSECONDS.convert(wait);
+        Ticket ticket = scheduler.get(() -> {
+            if (!closed) {
+                refusal = null;
+            }
+            Ticket asked = ask(ask);
+            if (nanos <= 0) {
+                advance(asked, Phase.LAST_TRY);
+            }
+            return asked;
+        });
         boolean mayLoseItem = ask.kind() == Ask.Kind.TAKE || ask.kind() == Ask.Kind.PUT_BACK;
-        boolean interrupted = !await(() -> ticket.answer() != null, TimeUnit.NANOSECONDS.convert(wait));
-        if (ticket.answer() == null && (!interrupted || mayLoseItem)) {
-            advance(ticket, Phase.LAST_TRY);
-            long last = beats + (interrupted ? BEATS_UNTIL_DOUBT * 2 : BEATS_OF_PATIENCE);
-            while (!await(() -> ticket.answer() != null || beats > last, Long.MAX_VALUE)) {
+        boolean interrupted =
+                nanos > 0 && !await(() -> ticket.answer() != null, done -> scheduler.awaitOthers(done, nanos));
+        if (!interrupted || mayLoseItem) {
+            long last = beginLastTry(ticket) + (interrupted ? BEATS_UNTIL_DOUBT * 2 : BEATS_OF_PATIENCE);
+            while (!await(() -> ticket.answer() != null || beats > last, scheduler::awaitArbiter)) {
                 interrupted = true;
                 if (!mayLoseItem) {
                     break;
                 }
             }
         }
-        return finish(ticket, interrupted);
+        boolean wasInterrupted = interrupted;
+        return scheduler.get(() -> finish(ticket, wasInterrupted));
+    }
+
+    /** Returns the number of the current beat. */
+    private long beginLastTry(Ticket ticket) {
+        return scheduler.get(() -> {
+            if (ticket.answer() == null) {
+                advance(ticket, Phase.LAST_TRY);
+            }
+            return beats;
+        });
     }
 
     private Ticket finish(Ticket ticket, boolean interrupted) {
@@ -190,51 +217,76 @@ public final class CoordinationClient {
     }
 
     /** Gives a lock back, and waits a moment for that to be recorded: the program may end next. */
-    synchronized void release(Ticket ticket) {
-        drop(ticket);
-        long version = asker.nextVersion();
-        if (!await(() -> asker.isHeard(version), BEAT.toNanos() * BEATS_UNTIL_DOUBT)) {
+    void release(Ticket ticket) {
+        BooleanSupplier isOver = scheduler.get(() -> {
+            drop(ticket);
+            long version = asker.nextVersion();
+            long last = beats + BEATS_UNTIL_DOUBT;
+            return () -> asker.isHeard(version) || beats >= last;
+        });
+        if (!await(isOver, scheduler::awaitArbiter)) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** False if the thread was interrupted, which it is not any more then. */
-    private synchronized boolean await(BooleanSupplier condition, long nanos) {
-        long since = System.nanoTime();
+    private interface Wait {
+        void until(CompletableFuture<?> done) throws InterruptedException;
+    }
+
+    /** Waits for a condition or a refusal. If the thread is interrupted, it clears the interrupt and returns false. */
+    private boolean await(BooleanSupplier condition, Wait wait) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        BooleanSupplier isOver = () -> refusal != null || condition.getAsBoolean();
+        boolean mustWait = scheduler.get(() -> {
+            waiters.put(isOver, done);
+            return !isOver.getAsBoolean();
+        });
         try {
-            for (long left = nanos;
-                    left > 0 && refusal == null && !condition.getAsBoolean();
-                    left = nanos - (System.nanoTime() - since)) {
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+            if (mustWait) {
+                wait.until(done);
             }
             return true;
         } catch (InterruptedException e) {
             return false;
+        } finally {
+            scheduler.locked(() -> waiters.remove(isOver));
         }
     }
 
+    private void wakeWaiters() {
+        waiters.forEach((isOver, done) -> {
+            if (isOver.getAsBoolean()) {
+                done.complete(true);
+            }
+        });
+    }
+
     public void received(Reply reply) {
-        synchronized (this) {
+        scheduler.locked(() -> {
             asker.received(reply);
             turnedAway = false;
             lastReplyBeat = beats;
             changed();
-            notifyAll();
-        }
+            wakeWaiters();
+        });
         listener.run();
     }
 
     /** Fails those who wait for an answer; permits go on waiting. */
-    public synchronized void refused(String why) {
-        refusal = why;
-        turnedAway = true;
-        notifyAll();
+    public void refused(String why) {
+        scheduler.locked(() -> {
+            refusal = why;
+            turnedAway = true;
+            wakeWaiters();
+        });
     }
 
     /** Fails those who wait for an answer because this client lacks the right to ask. */
-    public synchronized void rejected(String why) {
-        rejection = why;
-        refused(why);
+    public void rejected(String why) {
+        scheduler.locked(() -> {
+            rejection = why;
+            refused(why);
+        });
     }
 
     private boolean hasNothingToSay() {
@@ -246,16 +298,16 @@ public final class CoordinationClient {
             return;
         }
         if (asker.hasNews()) {
-            sender.execute(() -> send(asker::hasNews));
+            scheduler.execute(() -> send(asker::hasNews));
         }
         if (!beating && !hasNothingToSay()) {
             beating = true;
-            Future<?> unused = after(BEAT, this::beat);
+            scheduler.after(BEAT, this::beat);
         }
     }
 
-    Future<?> after(Duration pause, Runnable action) {
-        return sender.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS);
+    Timers.Timer after(Duration pause, Runnable action) {
+        return scheduler.after(pause, action);
     }
 
     private void beat() {
@@ -266,35 +318,34 @@ public final class CoordinationClient {
     }
 
     /** Whether it is time to doubt the way. */
-    private synchronized boolean countBeat() {
-        beats++;
-        beating = false;
-        changed();
-        notifyAll();
-        return (beats - lastReplyBeat) % BEATS_UNTIL_DOUBT == 0;
+    private boolean countBeat() {
+        return scheduler.get(() -> {
+            beats++;
+            beating = false;
+            changed();
+            wakeWaiters();
+            return (beats - lastReplyBeat) % BEATS_UNTIL_DOUBT == 0;
+        });
     }
 
     private void send(BooleanSupplier isDue) {
-        Request request;
-        synchronized (this) {
-            if (!isDue.getAsBoolean()) {
-                return;
-            }
-            request = asker.request(channel.nanoTime());
-        }
-        channel.send(request, this);
+        Optional<Request> request = scheduler.get(
+                () -> isDue.getAsBoolean() ? Optional.of(asker.request(channel.nanoTime())) : Optional.empty());
+        request.ifPresent(due -> channel.send(due, this));
     }
 
     /** Says once what it wants no more. What is still in use is free when the lease ends. */
-    public synchronized void close(String why) {
-        if (closed) {
-            return;
-        }
-        if (!hasNothingToSay()) {
-            asker.dropWaiting();
-            sender.execute(() -> send(() -> true));
-        }
-        closed = true;
-        refused(why);
+    public void close(String why) {
+        scheduler.locked(() -> {
+            if (closed) {
+                return;
+            }
+            if (!hasNothingToSay()) {
+                asker.dropWaiting();
+                scheduler.execute(() -> send(() -> true));
+            }
+            closed = true;
+            refused(why);
+        });
     }
 }

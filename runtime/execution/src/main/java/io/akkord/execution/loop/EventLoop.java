@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ public final class EventLoop implements AutoCloseable {
     private final List<Fiber> runnable = new ArrayList<>();
     private final List<Runnable> idle = new ArrayList<>();
     private final LoopProcess own = new LoopProcess(this, "the session", null);
+    private final AtomicLong numbers = new AtomicLong();
     private final BackgroundDriver background = new BackgroundDriver(this);
     private @Nullable SplittableRandom order;
     private volatile Interference interference = Interference.NONE;
@@ -78,6 +80,11 @@ public final class EventLoop implements AutoCloseable {
 
     public long wallMillis() {
         return clock.wallMillis();
+    }
+
+    /** Returns a different number with each call, for names that must be unique in this loop and equal in every run. */
+    public long uniqueNumber() {
+        return numbers.incrementAndGet();
     }
 
     public LoopProcess process(String name) {

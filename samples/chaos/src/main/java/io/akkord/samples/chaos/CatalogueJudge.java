@@ -1,12 +1,12 @@
 package io.akkord.samples.chaos;
 
+import io.akkord.core.catalogue.CatalogueEvent;
+import io.akkord.core.catalogue.CatalogueEvent.CatalogueRestated;
+import io.akkord.core.catalogue.CatalogueEvent.CatalogueStarted;
 import io.akkord.persistence.audit.AuditFinding;
 import io.akkord.persistence.audit.AuditRule;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.schema.CatalogueEvent;
-import io.akkord.persistence.schema.CatalogueEvent.CatalogueRestated;
-import io.akkord.persistence.schema.CatalogueEvent.CatalogueStarted;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import java.util.ArrayList;
 import java.util.HashSet;

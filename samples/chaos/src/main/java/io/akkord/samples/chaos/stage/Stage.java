@@ -1,8 +1,8 @@
 package io.akkord.samples.chaos.stage;
 
 import io.akkord.cluster.postgres.PostgresServer;
+import io.akkord.core.catalogue.CatalogueEvent.CatalogueStarted;
 import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.schema.CatalogueEvent.CatalogueStarted;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.samples.chaos.client.GraphRun;

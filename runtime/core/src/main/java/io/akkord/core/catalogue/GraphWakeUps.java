@@ -1,4 +1,4 @@
-package io.akkord.actors.catalogue;
+package io.akkord.core.catalogue;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,21 +6,21 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides when the catalogue wakes open graphs: each until it answers and again every few seconds, and a passivated one
- * when it is due. Nothing of this is recorded. A new life of the catalogue looks all graphs up in the index, and wakes
- * those that it does not find passivated. For the catalogue's thread.
+ * Decides which open graphs to wake. A graph is woken until it answers and then every few seconds, but a passivated one only when it
+ * is due. None of this is recorded, so a new catalogue looks all graphs up in the index and wakes those that are not passivated.
  */
 final class GraphWakeUps {
 
     private static final int SECONDS_BETWEEN_CALLS = 5;
 
-    /** A passivated graph may have gone on and died, and the word of the first may have been lost. */
+    /** A passivated graph may have resumed and crashed without the catalogue hearing of it. */
     private static final int SECONDS_BETWEEN_LOOKS = 900;
 
-    /** Of graphs that the index does not have: each reads its journal. */
+    /** Limits the doubtful graphs that are woken, because each of them replays its history. */
     private static final int MOST_LOOKS_A_SECOND = 20;
 
     private static final int MOST_LOOKED_UP_AT_ONCE = 500;
@@ -33,13 +33,13 @@ final class GraphWakeUps {
     /** When each passivated graph is due. */
     private final Map<String, Long> passivated = new HashMap<>();
 
-    /** Those of them that the index has not confirmed: they are woken to make sure. */
+    /** The passivated graphs that the index has not confirmed. They are woken to make sure. */
     private final Set<String> doubtful = new LinkedHashSet<>();
 
     /** Graphs that are to be looked up, and those that are being looked up. */
     private Set<String> unchecked = new LinkedHashSet<>();
 
-    private final Set<String> checking = new HashSet<>();
+    private final Set<String> checking = new LinkedHashSet<>();
     /** Graphs that the index did not know to be passivated, and whose turn to be woken has not come yet. */
     private final Set<String> queued = new LinkedHashSet<>();
 
@@ -55,7 +55,7 @@ final class GraphWakeUps {
     private long seconds;
     private int unanswered;
 
-    /** These graphs are open when a life of the catalogue begins. */
+    /** Takes the graphs that are open when the catalogue starts. */
     void begin(Set<String> open) {
         unchecked.addAll(open);
     }
@@ -126,7 +126,7 @@ final class GraphWakeUps {
         allRest = false;
     }
 
-    /** Those to wake now; asked once a second. It takes no time while all graphs rest. */
+    /** Returns the graphs to wake in this second. It takes constant time while all graphs are passivated. */
     List<String> due(Set<String> open, long nowMillis) {
         if (++seconds % SECONDS_BETWEEN_CALLS == 0) {
             awake.clear();
@@ -141,11 +141,22 @@ final class GraphWakeUps {
         if (!allRest || passivated.size() != open.size() || earliestMillis <= nowMillis) {
             addDue(open, nowMillis, due);
         }
+        takeQueued().stream().filter(open::contains).forEach(due::add);
+        return due;
+    }
+
+    /** Returns as many of the queued graphs as may be woken now. */
+    List<String> takeQueued() {
         List<String> next =
                 queued.stream().limit(Math.max(0, MOST_UNANSWERED - unanswered)).toList();
         next.forEach(queued::remove);
-        next.stream().filter(open::contains).forEach(due::add);
-        return due;
+        unanswered += next.size();
+        return next;
+    }
+
+    /** Returns when a graph is due, or nothing if it is not passivated. */
+    Optional<Long> wakeMillis(String graph) {
+        return Optional.ofNullable(passivated.get(graph));
     }
 
     private void addDue(Set<String> open, long nowMillis, List<String> due) {

@@ -1,9 +1,9 @@
-package io.akkord.actors.index;
+package io.akkord.core.name;
 
+import io.akkord.api.GraphId;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -12,13 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Answers the clients of a graph of which only the record of its name is left. Nothing runs. For the supervisor's thread. */
-final class PrunedGraph {
+public final class PrunedGraph {
 
-    /** Of a submission that is arriving; they are compared as a whole. */
+    /** The parts of an arriving submission, which is compared as a whole. */
     private final List<byte[]> parts = new ArrayList<>();
 
+    /** Whether the command submits a graph under a generated id, to which no record of a name applies. */
+    public static boolean submitsWithoutName(GraphId graph, GraphCommand command) {
+        return command instanceof GraphCommand.SubmitGraph submit && !UserNames.is(graph, submit.life());
+    }
+
     /** @param command a command of a client */
-    ClientReply answer(NameRecord name, GraphCommand command) {
+    public ClientReply answer(NameRecord name, GraphCommand command) {
         if (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0) {
             return new ClientReply.PartTaken(take(part.index(), part.bytes()));
         } else if (command instanceof GraphCommand.SubmitGraph submit) {

@@ -1,4 +1,4 @@
-package io.akkord.persistence.schema;
+package io.akkord.core.catalogue;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.akkord.execution.coordination;
+package io.akkord.execution.inline.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,30 +7,58 @@ import io.akkord.api.Coordination;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.LockLostException;
 import io.akkord.api.SharedQueue;
-import io.akkord.core.coordination.ArbiterClient;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.coordination.CoordinationClient;
+import io.akkord.execution.loop.EventLoop;
+import io.akkord.execution.loop.LoopProcess;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NamedObjectsTest {
-    private final AtomicReference<ArbiterChannel> arbiter = new AtomicReference<>(new MemoryChannel());
-    private final CoordinationClient client =
-            new CoordinationClient("one", (request, from) -> arbiter.get().send(request, from));
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final EventLoop loop = EventLoop.inVirtualTime(START);
+    private MemoryJournal journal;
+    private LoopProcess coordinator = loop.process("coordinator");
+    private Recipient<GatewayCommand> gateway;
+    private final CoordinationClient client = clientOf(loop.process("client"));
     private final Coordination shared = client.coordination(
             new ValueCodec(AllowList.everything(), getClass().getClassLoader()));
+
+    private CoordinationClient clientOf(LoopProcess process) {
+        return InlineCoordination.client(process, command -> gateway.tell(command));
+    }
+
+    @BeforeEach
+    void startWithEmptyJournal() {
+        journal = new MemoryJournal(EventCodec.NONE, MemoryJournal.DEFAULT_RETENTION);
+        restart();
+    }
+
+    private void restart() {
+        coordinator.kill();
+        coordinator = loop.process("coordinator");
+        gateway = coordinator.recipient(new InlineCatalogue(coordinator, journal, (graph, command) -> {})::handle);
+    }
 
     @AfterEach
     void close() {
         client.close("the test has ended");
+        loop.close();
     }
 
     @Test
     void aHolderIsToldThatTheArbiterHasLostItsGrant() {
-        assertThatThrownBy(() -> shared.lock("l").run(Duration.ZERO, fence -> arbiter.set(new MemoryChannel())))
+        assertThatThrownBy(() -> shared.lock("l").run(Duration.ZERO, fence -> startWithEmptyJournal()))
                 .isInstanceOf(LockLostException.class);
     }
 
@@ -55,21 +83,20 @@ class NamedObjectsTest {
     @Test
     void aClientWithoutTheRightStopsAskingUntilItsNextCall() throws Exception {
         AtomicInteger requests = new AtomicInteger();
-        arbiter.set((request, from) -> {
+        gateway = command -> {
             requests.incrementAndGet();
-            from.rejected("no right");
-            from.refused("no right");
-        });
+            client.rejected("no right");
+        };
 
         assertThatThrownBy(() -> shared.variable("v", String.class).set("x"))
                 .isInstanceOf(GraphRejectedException.class)
                 .hasMessage("no right");
-        client.after(Duration.ZERO, () -> requests.set(0)).get();
-        // The client's only thread runs this after the next beat.
-        client.after(Duration.ofMillis(ArbiterClient.BEAT_MILLIS), () -> {}).get();
+        loop.settle();
+        requests.set(0);
+        loop.await(new CompletableFuture<>(), HOUR);
         assertThat(requests).hasValue(0);
 
-        arbiter.set(new MemoryChannel());
+        restart();
         shared.variable("v", String.class).set("y");
         assertThat(shared.variable("v", String.class).get()).contains("y");
     }

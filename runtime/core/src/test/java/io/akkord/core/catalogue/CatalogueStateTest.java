@@ -1,8 +1,7 @@
-package io.akkord.persistence.catalogue;
+package io.akkord.core.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.persistence.schema.CatalogueEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

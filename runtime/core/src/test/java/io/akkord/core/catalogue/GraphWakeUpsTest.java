@@ -1,4 +1,4 @@
-package io.akkord.actors.catalogue;
+package io.akkord.core.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class WakeCallsTest {
+class GraphWakeUpsTest {
 
     private static final Set<String> OPEN = Set.of("a");
 

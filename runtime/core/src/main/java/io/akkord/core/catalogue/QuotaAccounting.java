@@ -1,31 +1,34 @@
-package io.akkord.actors.catalogue;
+package io.akkord.core.catalogue;
 
+import io.akkord.core.catalogue.CatalogueState.Charge;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
-import io.akkord.execution.clock.AwakeClock;
-import io.akkord.persistence.catalogue.CatalogueState;
-import io.akkord.persistence.catalogue.CatalogueState.Charge;
-import io.akkord.persistence.schema.CatalogueEvent;
+import io.akkord.core.time.Timers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the catalogue's {@link Accounts}, by which the quotas of owners are checked. A graph is charged in the journal
- * when it is first heard of and when it ends; what lies between its supervisor says again. For the catalogue's thread.
+ * when it first reports and when it ends. Its usage in between is not recorded, because its supervisor repeats it.
  */
 final class QuotaAccounting {
 
     private final Accounts accounts = new Accounts();
     private final Map<String, Recipient<CatalogueReply>> supervisors = new HashMap<>();
     private final Map<String, Charge> unrecorded = new LinkedHashMap<>();
+
+    private final Timers timers;
+
+    QuotaAccounting(Timers timers) {
+        this.timers = timers;
+    }
 
     void recovered(CatalogueState state) {
         state.charges()
@@ -64,7 +67,7 @@ final class QuotaAccounting {
         tell(accounts.forget(graph));
     }
 
-    /** Of an indexed catalogue, which records no deletions: a charge must not pass to the next graph of the name. */
+    /** Withdraws a charge, which would pass to the next graph of the name because an indexed catalogue records no deletions. */
     void release(String graph) {
         unrecorded.put(graph, Charge.NONE);
     }
@@ -76,7 +79,7 @@ final class QuotaAccounting {
         }
     }
 
-    /** What is to be recorded, behind the entries of its graphs. */
+    /** Returns the new charges, which must be recorded after the events that open their graphs. */
     List<CatalogueEvent> takeEvents() {
         List<CatalogueEvent> events = CatalogueState.charged(unrecorded);
         unrecorded.clear();
@@ -88,7 +91,7 @@ final class QuotaAccounting {
                 .ifPresent(supervisor -> supervisor.tell(new CatalogueReply.Granted(share))));
     }
 
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(AwakeClock.nanoTime());
+    private long now() {
+        return timers.nanos() / 1_000_000;
     }
 }

@@ -1,4 +1,4 @@
-package io.akkord.actors.gateway;
+package io.akkord.core.catalogue;
 
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -19,11 +19,7 @@ final class IdPage {
 
     private IdPage() {}
 
-    static ClientReply of(CatalogueReply reply, GatewayCommand.ListIds wanted) {
-        if (reply instanceof CatalogueReply.Unusable unusable) {
-            return new ClientReply.Damaged(unusable.message());
-        }
-        CatalogueReply.Listing all = (CatalogueReply.Listing) reply;
+    static ClientReply of(CatalogueReply.Listing all, GatewayCommand.ListIds wanted) {
         int size = Math.max(
                 SMALLEST, Math.min(LARGEST, (all.open().size() + all.closed().size()) / PAGES));
         TreeSet<String> page = new TreeSet<>();

@@ -1,16 +1,10 @@
-package io.akkord.actors.catalogue;
+package io.akkord.core.catalogue;
 
-import akka.actor.typed.javadsl.ActorContext;
-import io.akkord.actors.index.GraphPruner;
-import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.name.UserNames;
-import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.RetentionPolicy;
-import io.akkord.persistence.catalogue.CatalogueState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,31 +16,30 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Has graphs deleted that have ended and need not be kept. The more there are, the more are deleted in a second, since
- * otherwise they would grow in number for ever. With an index many are asked at once, so that they share their writes.
- * Without one they go almost one after the other, since graphs that run feel it. Each is told again if it does not
- * answer. For the catalogue's thread.
+ * Asks the ended graphs that have expired to delete themselves, and asks again if one does not answer. The rate grows with the
+ * backlog, which therefore stays bounded. With an index, many graphs are asked at once and share their writes. Without one, only two
+ * are, because their writes delay the running graphs.
  */
 final class CataloguePruning {
 
     private static final int AT_A_TIME = 2;
     private static final int LEAST_A_SECOND = 64;
-    /** More than the least are deleted a second if it would take longer than this to delete all. */
+    /** The rate rises above the minimum if the backlog would otherwise take longer than this. */
     private static final int SECONDS_FOR_ALL = 16;
 
     private static final int SECONDS_FOR_AN_ANSWER = 30;
     private static final int SECONDS_BETWEEN_LOOKS = 10;
 
-    private final ActorContext<CatalogueCommand> context;
+    private final CatalogueHost host;
     private final RetentionPolicy retention;
-    /** When each graph was told, in seconds of this life. */
+    /** When each graph was asked, in seconds since the catalogue started. */
     private final Map<String, Long> told = new HashMap<>();
 
     private final Set<String> staying = new HashSet<>();
     private final Deque<String> due = new ArrayDeque<>();
     private long seconds;
     private long awaitingRetry;
-    /** When it was last seen what is due, how many more may be told since, and how many of those that were have not answered. */
+    /** The second of the last search for expired graphs, to which the two counters below refer. */
     private long looked;
 
     private int allowance;
@@ -55,13 +48,17 @@ final class CataloguePruning {
 
     private Runnable whenDone = () -> {};
 
-    CataloguePruning(ActorContext<CatalogueCommand> context, RetentionPolicy retention) {
-        this.context = context;
+    CataloguePruning(CatalogueHost host, RetentionPolicy retention) {
+        this.host = host;
         this.retention = retention;
     }
 
-    /** The graph has answered. */
-    void answered(String graph) {
+    void gone(String graph) {
+        staying.remove(graph);
+        answered(graph);
+    }
+
+    private void answered(String graph) {
         Long at = told.remove(graph);
         if (at != null && at >= looked) {
             unanswered--;
@@ -69,7 +66,7 @@ final class CataloguePruning {
         tellNext();
     }
 
-    /** The graph has not really ended, or is damaged: it is left alone for this life of the catalogue. */
+    /** The graph has not really ended, or is damaged, so this catalogue does not ask it again. */
     void stays(String graph) {
         staying.add(graph);
         answered(graph);
@@ -94,7 +91,13 @@ final class CataloguePruning {
         look(state, nowMillis);
     }
 
-    /** Finds out what is due, and begins with it. */
+    void all(CatalogueState state, long nowMillis) {
+        look(state, nowMillis);
+        allowance = Integer.MAX_VALUE;
+        tellNext();
+    }
+
+    /** Finds the expired graphs, and asks the first of them. */
     private void look(CatalogueState state, long nowMillis) {
         told.values().removeIf(at -> seconds - at > SECONDS_FOR_AN_ANSWER);
         due.clear();
@@ -106,7 +109,7 @@ final class CataloguePruning {
                 .filter(graph -> !staying.contains(graph) && !told.containsKey(graph))
                 .forEach(due::add);
         looked = seconds;
-        atATime = state.isIndexed() ? GraphPruner.BATCH : AT_A_TIME;
+        atATime = state.isIndexed() ? Catalogue.PRUNING_BATCH : AT_A_TIME;
         allowance = Math.max(LEAST_A_SECOND, due.size() / SECONDS_FOR_ALL);
         unanswered = 0;
         tellNext();
@@ -118,8 +121,7 @@ final class CataloguePruning {
             told.put(graph, seconds);
             allowance--;
             unanswered++;
-            Supervisors.get(context.getSystem())
-                    .tell(graph, new GraphCommand.PruneGraph(ActorRecipient.of(context.getSelf())));
+            host.tell(graph, new GraphCommand.PruneGraph(host.address()));
         }
         if (told.isEmpty()) {
             whenDone.run();
@@ -127,8 +129,8 @@ final class CataloguePruning {
     }
 
     /**
-     * In the order in which they ended, whatever clocks said that were set or that differ between nodes. An end in the future was
-     * before the next one that is not.
+     * Returns the graphs with times that increase in the order of their ends, even if clocks were set or differ between nodes.
+     * A time in the future is replaced with the next one that is not.
      */
     private static List<RetentionPolicy.Ended> ended(CatalogueState state, long nowMillis) {
         List<String> ids = List.copyOf(state.closed().keySet());

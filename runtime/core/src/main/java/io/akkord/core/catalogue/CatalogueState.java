@@ -1,6 +1,5 @@
-package io.akkord.persistence.catalogue;
+package io.akkord.core.catalogue;
 
-import io.akkord.persistence.schema.CatalogueEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
