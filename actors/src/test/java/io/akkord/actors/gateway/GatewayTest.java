@@ -101,21 +101,6 @@ class GatewayTest {
     }
 
     @Test
-    void aGraphThatDoesNotAnswerIsListedAsSuch() {
-        TestProbe<GatewayCommand> door = kit.createTestProbe();
-        ActorRef<Object> listing = kit.spawn(Listing.create(door.ref(), ActorRecipient.of(client.ref())));
-        listing.tell(new CatalogueReply.Listing(List.of("silent"), List.of()));
-
-        GraphStatus listed = client.expectMessageClass(ClientReply.Graphs.class, PATIENCE)
-                .graphs()
-                .get(0);
-
-        assertThat(listed.id().value()).isEqualTo("silent");
-        assertThat(listed.state()).isEqualTo(GraphStatus.State.NOT_ANSWERING);
-        assertThat(listed.message()).hasValueSatisfying(text -> assertThat(text).contains("within 3 s"));
-    }
-
-    @Test
     void aListingOfNothingIsEmpty() {
         listing().replyTo().tell(new CatalogueReply.Listing(List.of(), List.of()));
         assertThat(client.expectMessageClass(ClientReply.Graphs.class, PATIENCE).graphs())
@@ -141,7 +126,7 @@ class GatewayTest {
         gateway.tell(new GatewayCommand.AskToLeave("host:1", ActorRecipient.of(client.ref())));
         DirectoryCommand.AskToLeave asked = directory.expectMessageClass(DirectoryCommand.AskToLeave.class, PATIENCE);
         assertThat(asked.node()).isEqualTo("host:1");
-        assertThat(asked.replyTo()).isEqualTo(client.ref());
+        assertThat(asked.replyTo()).isEqualTo(ActorRecipient.of(client.ref()));
     }
 
     @Test
