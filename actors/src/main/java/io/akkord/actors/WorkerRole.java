@@ -11,6 +11,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.worker.WorkerActor;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.actors.worker.WorkerMessage;
+import io.akkord.core.lease.LeaseHolder;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -90,8 +91,7 @@ final class WorkerRole {
     }
 
     /** What a lease keeper tells and asks. */
-    private record KeptWorker(WorkerHost host, ActorRef<WorkerCommand> worker, Events events)
-            implements LeaseKeeper.Kept {
+    private record KeptWorker(WorkerHost host, ActorRef<WorkerCommand> worker, Events events) implements LeaseHolder {
 
         @Override
         public void registered() {

@@ -6,15 +6,22 @@ import io.akkord.core.time.Timers;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** The timers of a core component that an actor hosts. Each action reaches the actor as a message, which it must run. */
 public final class ActorTimers<M> implements Timers {
+    private final LongSupplier clock;
     private final ActorRef<M> self;
     private final TimerScheduler<M> timers;
     private final Function<Runnable, M> message;
 
     /** @param message wraps an action in a message of the actor's protocol */
     public ActorTimers(ActorRef<M> self, TimerScheduler<M> timers, Function<Runnable, M> message) {
+        this(self, timers, message, AwakeClock::nanoTime);
+    }
+
+    ActorTimers(ActorRef<M> self, TimerScheduler<M> timers, Function<Runnable, M> message, LongSupplier clock) {
+        this.clock = clock;
         this.self = self;
         this.timers = timers;
         this.message = message;
@@ -27,7 +34,7 @@ public final class ActorTimers<M> implements Timers {
 
     @Override
     public long nanos() {
-        return AwakeClock.nanoTime();
+        return clock.getAsLong();
     }
 
     @Override

@@ -13,31 +13,30 @@ import akka.cluster.UniqueAddress;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.admin.NodeReport;
-import io.akkord.core.liveness.AdaptiveTimeout;
-import io.akkord.core.liveness.LeaseTable;
+import io.akkord.core.lease.WorkerRegistry;
 import io.akkord.core.liveness.Roster;
+import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.time.Timers;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFiles;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The workers that are registered with this coordinator. Not persistent, and apart from the supervisors, which are deaf
- * while they persist. Runs on the control dispatcher.
+ * The actor of a coordinator's {@link WorkerRegistry}. It runs on the control dispatcher and apart from the supervisors, which
+ * receive nothing while they persist.
  */
 public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
-
-    private static final Duration TICK = Duration.ofMillis(250);
 
     /** From a supervisor on this node: tell me the workers now and whenever they change. */
     public record Subscribe(ActorRef<Roster> subscriber) implements DirectoryCommand.Local {}
@@ -49,57 +48,41 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     public record GetLeases(ActorRef<List<NodeReport.Lease>> replyTo) implements DirectoryCommand.Local {}
 
     /** Leases are judged as of the time when this was sent, because later heartbeats may still wait in the mailbox. */
-    private record Tick(long sentNanos) implements DirectoryCommand.Local {}
+    private record Tick(long sentNanos, Runnable action) implements DirectoryCommand.Local {}
 
     /** A heartbeat that came on a direct connection, and is answered on one. */
     private record DirectHeartbeat(DirectoryCommand.Heartbeat beat) implements DirectoryCommand.Local {}
 
     private final LongSupplier nanoTime;
-    private final LeaseTable leases;
-    private final long leaseNanos;
-    private final AdaptiveTimeout timeout;
-
     private final DirectConnections connections;
-    private final String coordinator;
-    private final long uid;
-    private final DeathRegister deaths;
-    private final StuckRegister stuck = new StuckRegister();
-    private final LeaveRequests leaveRequests = new LeaveRequests();
     private final Set<ActorRef<Roster>> subscribers = new LinkedHashSet<>();
-    private final Set<String> refused = new HashSet<>();
-    private final LatestWorkers latest;
-    private final NonMembers nonMembers;
-    private long version;
-    private long lastRegistration;
-    private boolean isSleeping;
-    private Cancellable nextTick = Cancellable.alreadyCancelled();
+    private final WorkerRegistry registry;
+    private @Nullable Tick currentTick;
 
     private WorkerDirectory(
             ActorContext<DirectoryCommand> context,
             UniqueAddress coordinator,
             Duration lease,
             Predicate<Address> isMember,
-            DeathRegister deaths,
+            ExecutingFiles executing,
             LatestWorkers latest,
             LongSupplier nanoTime) {
         super(context);
-        this.latest = latest;
-        this.nonMembers = new NonMembers(isMember);
-        this.deaths = deaths;
         this.nanoTime = nanoTime;
-        this.leaseNanos = lease.toNanos();
-        this.leases = new LeaseTable(leaseNanos, System.currentTimeMillis() * 1000);
-        this.coordinator = Addresses.of(coordinator.address());
-        this.uid = coordinator.longUid();
-        this.timeout = new AdaptiveTimeout(leaseNanos);
-
         this.connections = DirectConnections.get(context.getSystem());
+        this.registry = new WorkerRegistry(
+                new WorkerRegistry.Settings(
+                        Addresses.of(coordinator.address()),
+                        coordinator.longUid(),
+                        lease,
+                        System.currentTimeMillis() * 1000),
+                new TickTimers(),
+                new NodePort(new NonMembers(isMember), executing, latest));
         ActorRef<DirectoryCommand> self = context.getSelf();
         connections.receive(
                 self,
                 (frame, more) -> self.tell(
                         frame instanceof DirectoryCommand.Heartbeat beat ? new DirectHeartbeat(beat) : frame));
-        scheduleTick();
     }
 
     /**
@@ -126,119 +109,24 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
             ExecutingFiles executing,
             LatestWorkers latest,
             LongSupplier nanoTime) {
-        return Behaviors.setup(context -> new WorkerDirectory(
-                context, coordinator, lease, isMember, new DeathRegister(executing), latest, nanoTime));
+        return Behaviors.setup(
+                context -> new WorkerDirectory(context, coordinator, lease, isMember, executing, latest, nanoTime));
     }
 
     @Override
     public Receive<DirectoryCommand> createReceive() {
         return newReceiveBuilder()
-                .onMessage(DirectoryCommand.Heartbeat.class, beat -> onHeartbeat(beat, beat.replyTo()::tell))
-                .onMessage(
-                        DirectHeartbeat.class,
-                        direct -> onHeartbeat(
-                                direct.beat(),
-                                reply -> connections.send(direct.beat().replyTo(), reply)))
-                .onMessage(DirectoryCommand.Register.class, this::onRegister)
-                .onMessage(DirectoryCommand.Announce.class, this::onAnnounce)
-                .onMessage(DirectoryCommand.Stuck.class, this::onStuck)
-                .onMessage(DirectoryCommand.AskToLeave.class, this::onAskToLeave)
-                .onMessage(DirectoryCommand.Leave.class, this::onLeave)
-                .onMessage(DirectoryCommand.FoundDead.class, this::onFoundDead)
+                .onMessage(DirectHeartbeat.class, direct -> onHeartbeat(direct.beat()))
                 .onMessage(Subscribe.class, this::onSubscribe)
                 .onMessage(Unsubscribe.class, this::onUnsubscribe)
                 .onMessage(GetLeases.class, this::onGetLeases)
-                .onMessage(Tick.class, tick -> onTick(tick.sentNanos()))
+                .onMessage(Tick.class, this::onTick)
+                .onAnyMessage(command -> registry.receive(command) ? this : Behaviors.unhandled())
                 .build();
     }
 
-    private Behavior<DirectoryCommand> onHeartbeat(DirectoryCommand.Heartbeat beat, Consumer<LeaseReply> answer) {
-        if (nonMembers.ignores(ActorRecipient.refOf(beat.replyTo()), nanoTime.getAsLong())) {
-            return this;
-        }
-        boolean valid = leases.heartbeat(beat.workerId(), beat.registration(), nanoTime.getAsLong());
-        timeout.heard(beat.workerId(), nanoTime.getAsLong());
-        answer.accept(
-                valid
-                        ? new LeaseReply.Alive(coordinator, beat.registration(), beat.sentNanos(), leaseNanos)
-                        : new LeaseReply.Expired(coordinator));
-        if (valid && leaveRequests.isAsked(beat.workerId())) {
-            beat.replyTo().tell(new LeaseReply.Leave(coordinator));
-        }
-        return this;
-    }
-
-    /**
-     * A worker whose cluster ended with an earlier coordinator at this address will start a new actor system. Whoever
-     * took it in before would give it up again if that takes longer than a lease.
-     */
-    private Behavior<DirectoryCommand> onRegister(DirectoryCommand.Register register) {
-        if (register.coordinatorUid() != uid
-                || nonMembers.ignores(ActorRecipient.refOf(register.replyTo()), nanoTime.getAsLong())) {
-            return this;
-        }
-        WorkerInfo worker = register.worker();
-        if (!ClusterVersions.get(getContext().getSystem()).admits(worker)) {
-            if (refused.add(worker.workerId())) {
-                getContext()
-                        .getLog()
-                        .warn(
-                                "worker {} is refused: the cluster's version is too new for its release; upgrade it",
-                                worker.node());
-            }
-            return this;
-        }
-        WorkerInfo registered =
-                leases.register(worker.withoutRoles(VersionDiscovery::isAnnouncement), nanoTime.getAsLong());
-        deaths.seen(registered.workerId());
-        timeout.heard(worker.workerId(), nanoTime.getAsLong());
-        connections.keepOpen(ActorRecipient.refOf(register.replyTo()), worker.transferHost(), worker.transferPort());
-        register.replyTo().tell(new LeaseReply.Registered(coordinator, registered.registration()));
-        if (registered.registration() > lastRegistration) {
-            lastRegistration = registered.registration();
-            getContext().getLog().info("worker {} registered, {} slots", registered.node(), registered.slots());
-            publish();
-        }
-        return this;
-    }
-
-    private Behavior<DirectoryCommand> onAnnounce(DirectoryCommand.Announce announce) {
-        if (leases.announce(announce.workerId(), announce.registration())) {
-            getContext().getLog().info("worker {} is about to leave", announce.workerId());
-            publish();
-        }
-        return this;
-    }
-
-    private Behavior<DirectoryCommand> onStuck(DirectoryCommand.Stuck report) {
-        if (leases.isValid(report.workerId(), report.registration())
-                && stuck.told(report.workerId(), report.bodies())) {
-            publish();
-        }
-        return this;
-    }
-
-    private Behavior<DirectoryCommand> onAskToLeave(DirectoryCommand.AskToLeave ask) {
-        ask.replyTo().tell(leaveRequests.ask(ask.node(), leases.workers()));
-        return this;
-    }
-
-    private Behavior<DirectoryCommand> onLeave(DirectoryCommand.Leave leave) {
-        leases.leave(leave.workerId()).ifPresent(worker -> {
-            getContext().getLog().info("worker {} left", worker.node());
-            gone(worker);
-            publish();
-            if (isSleeping) {
-                scheduleTick();
-            }
-        });
-        return this;
-    }
-
-    private Behavior<DirectoryCommand> onFoundDead(DirectoryCommand.FoundDead found) {
-        if (deaths.told(found.deaths())) {
-            publish();
-        }
+    private Behavior<DirectoryCommand> onHeartbeat(DirectoryCommand.Heartbeat beat) {
+        registry.heartbeat(beat, reply -> connections.send(beat.replyTo(), reply));
         return this;
     }
 
@@ -246,7 +134,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         if (subscribers.add(subscribe.subscriber())) {
             getContext().watchWith(subscribe.subscriber(), new Unsubscribe(subscribe.subscriber()));
         }
-        subscribe.subscriber().tell(all());
+        subscribe.subscriber().tell(registry.roster());
         return this;
     }
 
@@ -258,76 +146,106 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     }
 
     private Behavior<DirectoryCommand> onGetLeases(GetLeases get) {
-        long now = nanoTime.getAsLong();
-        Set<String> leaving = leases.leaving();
-        get.replyTo()
-                .tell(leases.workers().stream()
-                        .map(worker -> new NodeReport.Lease(
-                                worker,
-                                TimeUnit.NANOSECONDS.toMillis(leases.silentNanos(worker.workerId(), now)),
-                                leaving.contains(worker.workerId())))
-                        .toList());
+        get.replyTo().tell(registry.leases());
         return this;
     }
 
-    private Behavior<DirectoryCommand> onTick(long now) {
-        List<WorkerInfo> lost = leases.tick(now, worker -> mayBeSlow(worker, now));
-        lost.forEach(this::noteLost);
-        if (deaths.lookAgain() || !lost.isEmpty()) {
-            publish();
+    private Behavior<DirectoryCommand> onTick(Tick tick) {
+        currentTick = tick;
+        tick.action().run();
+        currentTick = null;
+        return this;
+    }
+
+    private final class TickTimers implements Timers {
+        private final ActorRef<DirectoryCommand> self = getContext().getSelf();
+
+        @Override
+        public long wallMillis() {
+            return System.currentTimeMillis();
         }
-        scheduleTick();
-        return this;
+
+        @Override
+        public long nanos() {
+            return currentTick == null ? nanoTime.getAsLong() : currentTick.sentNanos();
+        }
+
+        @Override
+        public void execute(Runnable action) {
+            self.tell(new Tick(nanoTime.getAsLong(), action));
+        }
+
+        @Override
+        public Timer after(Duration delay, Runnable action) {
+            Cancellable scheduled = getContext()
+                    .getSystem()
+                    .scheduler()
+                    .scheduleOnce(delay, () -> execute(action), getContext().getExecutionContext());
+            return scheduled::cancel;
+        }
     }
 
-    /** Sleeps until a lease can end. */
-    private void scheduleTick() {
-        long nanos = deaths.hasToLookAgain() ? 0 : leases.nanosUntilNextEnd(nanoTime.getAsLong());
-        isSleeping = nanos > TICK.toNanos();
-        ActorRef<DirectoryCommand> self = getContext().getSelf();
-        nextTick.cancel();
-        nextTick = getContext()
-                .getSystem()
-                .scheduler()
-                .scheduleOnce(
-                        isSleeping ? Duration.ofNanos(nanos) : TICK,
-                        () -> self.tell(new Tick(nanoTime.getAsLong())),
-                        getContext().getExecutionContext());
-    }
+    private final class NodePort implements WorkerRegistry.Port {
+        private final NonMembers nonMembers;
+        private final ExecutingFiles executing;
+        private final LatestWorkers latest;
 
-    private boolean mayBeSlow(WorkerInfo worker, long now) {
-        return leases.silentNanos(worker.workerId(), now) <= timeout.nanos(worker.workerId(), now)
-                && !connections.isRefusedBy(actorOf(worker));
-    }
+        NodePort(NonMembers nonMembers, ExecutingFiles executing, LatestWorkers latest) {
+            this.nonMembers = nonMembers;
+            this.executing = executing;
+            this.latest = latest;
+        }
 
-    private ActorRef<?> actorOf(WorkerInfo worker) {
-        return ActorRefResolver.get(getContext().getSystem()).resolveActorRef(worker.path());
-    }
+        @Override
+        public void publish(Roster roster) {
+            latest.set(roster);
+            subscribers.forEach(subscriber -> subscriber.tell(roster));
+        }
 
-    private void noteLost(WorkerInfo worker) {
-        boolean died = gone(worker);
-        latest.countLost();
-        getContext()
-                .getLog()
-                .warn("worker {} is lost: no heartbeat{}", worker.node(), died ? ", and its process has ended" : "");
-    }
+        @Override
+        public boolean ignores(Recipient<LeaseReply> sender) {
+            return nonMembers.ignores(ActorRecipient.refOf(sender), nanoTime.getAsLong());
+        }
 
-    /** Forgets what is known of a worker; whether its process is known to have ended. */
-    private boolean gone(WorkerInfo worker) {
-        stuck.gone(worker.workerId());
-        leaveRequests.gone(worker.workerId());
-        return deaths.gone(worker.workerId());
-    }
+        @Override
+        public Optional<WorkerInfo> admit(DirectoryCommand.Register request) {
+            WorkerInfo worker = request.worker();
+            if (!ClusterVersions.get(getContext().getSystem()).admits(worker)) {
+                return Optional.empty();
+            }
+            connections.keepOpen(ActorRecipient.refOf(request.replyTo()), worker.transferHost(), worker.transferPort());
+            return Optional.of(worker.withoutRoles(VersionDiscovery::isAnnouncement));
+        }
 
-    private Roster all() {
-        return new Roster(version, leases.workers(), leases.leaving(), deaths.all(), stuck.all());
-    }
+        @Override
+        public boolean isRefusedBy(WorkerInfo worker) {
+            return connections.isRefusedBy(
+                    ActorRefResolver.get(getContext().getSystem()).resolveActorRef(worker.path()));
+        }
 
-    private void publish() {
-        version++;
-        Roster now = all();
-        latest.set(now);
-        Consumer<ActorRef<Roster>> tell = subscriber -> subscriber.tell(now);
-        subscribers.forEach(tell);
+        @Override
+        public Optional<WorkerDeath> deathOf(String workerId) {
+            return executing.deathOf(workerId);
+        }
+
+        @Override
+        public List<WorkerDeath> earlierDeaths() {
+            return executing.sharedWithCoordinators();
+        }
+
+        @Override
+        public void leaseExpired(WorkerInfo worker) {
+            latest.countLost();
+        }
+
+        @Override
+        public void info(String message) {
+            getContext().getLog().info(message);
+        }
+
+        @Override
+        public void warn(String message) {
+            getContext().getLog().warn(message);
+        }
     }
 }

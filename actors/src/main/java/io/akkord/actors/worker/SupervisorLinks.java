@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.link.LinkEnd;
 import io.akkord.core.link.Payload;
 import io.akkord.core.link.Route;

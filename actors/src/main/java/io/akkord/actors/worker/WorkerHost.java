@@ -18,6 +18,7 @@ import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;

@@ -13,6 +13,7 @@ import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.core.lease.LeaseHolder;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -63,7 +64,7 @@ class LeaseKeeperTest {
     private volatile List<StuckBody> stuck = List.of();
     private ActorRef<LeaseReply> keeper;
 
-    private final LeaseKeeper.Kept kept = new LeaseKeeper.Kept() {
+    private final LeaseHolder kept = new LeaseHolder() {
         @Override
         public void leaseConfirmed(long registration, long sentNanos, long leaseNanos) {
             confirmed.add(registration + " from " + sentNanos + " for " + leaseNanos);

@@ -1,4 +1,4 @@
-package io.akkord.actors.membership;
+package io.akkord.core.lease;
 
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.protocol.ClientReply;

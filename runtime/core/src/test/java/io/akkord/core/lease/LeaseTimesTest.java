@@ -1,4 +1,4 @@
-package io.akkord.actors.worker;
+package io.akkord.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

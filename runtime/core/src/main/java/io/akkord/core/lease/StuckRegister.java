@@ -1,4 +1,4 @@
-package io.akkord.actors.membership;
+package io.akkord.core.lease;
 
 import io.akkord.core.liveness.StuckBody;
 import java.util.ArrayList;

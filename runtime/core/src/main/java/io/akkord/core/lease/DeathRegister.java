@@ -1,7 +1,6 @@
-package io.akkord.actors.membership;
+package io.akkord.core.lease;
 
 import io.akkord.core.liveness.WorkerDeath;
-import io.akkord.execution.executing.ExecutingFiles;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * What workers were executing when their processes ended, as their files tell: read here if a worker ran on this machine,
@@ -22,7 +22,7 @@ final class DeathRegister {
     /** Ticks: half a minute. */
     private static final int MOST_LOOKS = 120;
 
-    private final ExecutingFiles files;
+    private final Function<String, Optional<WorkerDeath>> deathOf;
     private final Map<String, WorkerDeath> deaths = new LinkedHashMap<>();
     private final Map<String, Integer> dying = new LinkedHashMap<>();
     private final Set<String> seen = Collections.newSetFromMap(new LinkedHashMap<>() {
@@ -34,9 +34,9 @@ final class DeathRegister {
         }
     });
 
-    DeathRegister(ExecutingFiles files) {
-        this.files = files;
-        files.sharedWithCoordinators().forEach(this::add);
+    DeathRegister(List<WorkerDeath> earlier, Function<String, Optional<WorkerDeath>> deathOf) {
+        this.deathOf = deathOf;
+        earlier.forEach(this::add);
     }
 
     /** A worker is registered. */
@@ -46,7 +46,7 @@ final class DeathRegister {
 
     /** A worker is gone: whether it is known to have died. One that is about to is looked at again later. */
     boolean gone(String workerId) {
-        Optional<WorkerDeath> death = files.deathOf(workerId);
+        Optional<WorkerDeath> death = deathOf.apply(workerId);
         death.ifPresent(this::add);
         if (death.isEmpty()) {
             dying.put(workerId, MOST_LOOKS);
@@ -63,7 +63,7 @@ final class DeathRegister {
         int before = deaths.size();
         dying.replaceAll((workerId, looks) -> looks - 1);
         dying.entrySet().removeIf(each -> {
-            Optional<WorkerDeath> death = files.deathOf(each.getKey());
+            Optional<WorkerDeath> death = deathOf.apply(each.getKey());
             death.ifPresent(this::add);
             return death.isPresent() || each.getValue() <= 0;
         });

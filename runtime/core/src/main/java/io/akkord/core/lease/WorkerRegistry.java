@@ -1,0 +1,231 @@
+package io.akkord.core.lease;
+
+import io.akkord.core.admin.NodeReport;
+import io.akkord.core.liveness.AdaptiveTimeout;
+import io.akkord.core.liveness.LeaseTable;
+import io.akkord.core.liveness.Roster;
+import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.protocol.DirectoryCommand;
+import io.akkord.core.protocol.LeaseReply;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.time.Timers;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The workers that are registered with one coordinator. It grants and ends their leases, and stores nothing durably. */
+public final class WorkerRegistry {
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    /**
+     * Identifies the coordinator.
+     *
+     * @param uid differs between coordinators that follow each other at one address
+     * @param firstRegistration is larger than any number that an earlier coordinator gave
+     */
+    public record Settings(String address, long uid, Duration lease, long firstRegistration) {}
+
+    /** The node that the registry runs on. */
+    public interface Port extends LeaseLog {
+        void publish(Roster roster);
+
+        /** Returns whether a sender gets no answers, because it is not in the cluster. */
+        default boolean ignores(Recipient<LeaseReply> sender) {
+            return false;
+        }
+
+        /** Returns the worker as it is to be listed, or nothing if its release is too old. */
+        default Optional<WorkerInfo> admit(DirectoryCommand.Register request) {
+            return Optional.of(request.worker());
+        }
+
+        /** A worker that refuses connections is not merely slow. */
+        default boolean isRefusedBy(WorkerInfo worker) {
+            return false;
+        }
+
+        /** Returns what a worker was executing, if its process is known to have ended. */
+        default Optional<WorkerDeath> deathOf(String workerId) {
+            return Optional.empty();
+        }
+
+        /** Returns the deaths of workers that shared a process with an earlier coordinator. */
+        default List<WorkerDeath> earlierDeaths() {
+            return List.of();
+        }
+
+        default void leaseExpired(WorkerInfo worker) {}
+    }
+
+    private final Settings settings;
+    private final Timers timers;
+    private final Port port;
+    private final LeaseTable leases;
+    private final AdaptiveTimeout timeout;
+    private final DeathRegister deaths;
+    private final StuckRegister stuck = new StuckRegister();
+    private final LeaveRequests leaveRequests = new LeaveRequests();
+    private final Set<String> refused = new HashSet<>();
+    private Timers.Timer nextTick = Timers.Timer.NONE;
+    private long version;
+    private long lastRegistration;
+    private boolean isSleeping;
+
+    /** While a timer's action runs, {@link Timers#nanos} should be the time when it fired, since later heartbeats may still be queued. */
+    public WorkerRegistry(Settings settings, Timers timers, Port port) {
+        this.settings = settings;
+        this.timers = timers;
+        this.port = port;
+        this.leases = new LeaseTable(settings.lease().toNanos(), settings.firstRegistration());
+        this.timeout = new AdaptiveTimeout(settings.lease().toNanos());
+        this.deaths = new DeathRegister(port.earlierDeaths(), port::deathOf);
+        scheduleTick();
+    }
+
+    /** Returns false for a local message, which is left to the caller. */
+    public boolean receive(DirectoryCommand command) {
+        if (command instanceof DirectoryCommand.Heartbeat beat) {
+            heartbeat(beat, beat.replyTo());
+        } else if (command instanceof DirectoryCommand.Register request) {
+            register(request);
+        } else if (command instanceof DirectoryCommand.Announce announce) {
+            announce(announce);
+        } else if (command instanceof DirectoryCommand.Stuck report) {
+            publishIf(leases.isValid(report.workerId(), report.registration())
+                    && stuck.told(report.workerId(), report.bodies()));
+        } else if (command instanceof DirectoryCommand.AskToLeave ask) {
+            ask.replyTo().tell(leaveRequests.ask(ask.node(), leases.workers()));
+        } else if (command instanceof DirectoryCommand.Leave leave) {
+            leases.leave(leave.workerId()).ifPresent(this::left);
+        } else if (command instanceof DirectoryCommand.FoundDead found) {
+            publishIf(deaths.told(found.deaths()));
+        }
+        return !(command instanceof DirectoryCommand.Local);
+    }
+
+    /** Answers a heartbeat by the given way. */
+    public void heartbeat(DirectoryCommand.Heartbeat beat, Recipient<LeaseReply> answer) {
+        if (port.ignores(beat.replyTo())) {
+            return;
+        }
+        boolean valid = leases.heartbeat(beat.workerId(), beat.registration(), timers.nanos());
+        timeout.heard(beat.workerId(), timers.nanos());
+        answer.tell(
+                valid
+                        ? new LeaseReply.Alive(
+                                settings.address(),
+                                beat.registration(),
+                                beat.sentNanos(),
+                                settings.lease().toNanos())
+                        : new LeaseReply.Expired(settings.address()));
+        if (valid && leaveRequests.isAsked(beat.workerId())) {
+            beat.replyTo().tell(new LeaseReply.Leave(settings.address()));
+        }
+    }
+
+    /** A worker that addresses an earlier coordinator must join the cluster again first, which may take longer than a lease. */
+    private void register(DirectoryCommand.Register request) {
+        if (request.coordinatorUid() == settings.uid() && !port.ignores(request.replyTo())) {
+            port.admit(request)
+                    .ifPresentOrElse(worker -> grant(worker, request.replyTo()), () -> refuse(request.worker()));
+        }
+    }
+
+    private void refuse(WorkerInfo worker) {
+        if (refused.add(worker.workerId())) {
+            port.warn("worker " + worker.node()
+                    + " is refused: the cluster's version is too new for its release; upgrade it");
+        }
+    }
+
+    private void grant(WorkerInfo worker, Recipient<LeaseReply> replyTo) {
+        long registration = leases.register(worker, timers.nanos()).registration();
+        deaths.seen(worker.workerId());
+        timeout.heard(worker.workerId(), timers.nanos());
+        replyTo.tell(new LeaseReply.Registered(settings.address(), registration));
+        if (registration > lastRegistration) {
+            lastRegistration = registration;
+            port.info("worker " + worker.node() + " registered, " + worker.slots() + " slots");
+            publish();
+        }
+    }
+
+    private void announce(DirectoryCommand.Announce announce) {
+        if (leases.announce(announce.workerId(), announce.registration())) {
+            port.info("worker " + announce.workerId() + " is about to leave");
+            publish();
+        }
+    }
+
+    private void left(WorkerInfo worker) {
+        port.info("worker " + worker.node() + " left");
+        forget(worker);
+        publish();
+        if (isSleeping) {
+            scheduleTick();
+        }
+    }
+
+    private void tick() {
+        long now = timers.nanos();
+        List<WorkerInfo> lost = leases.tick(now, worker -> mayBeSlow(worker, now));
+        lost.forEach(this::lost);
+        publishIf(deaths.lookAgain() || !lost.isEmpty());
+        scheduleTick();
+    }
+
+    /** Sleeps until a lease can end. */
+    private void scheduleTick() {
+        long nanos = deaths.hasToLookAgain() ? 0 : leases.nanosUntilNextEnd(timers.nanos());
+        isSleeping = nanos > TICK.toNanos();
+        nextTick.cancel();
+        nextTick = timers.after(isSleeping ? Duration.ofNanos(nanos) : TICK, this::tick);
+    }
+
+    private boolean mayBeSlow(WorkerInfo worker, long now) {
+        return leases.silentNanos(worker.workerId(), now) <= timeout.nanos(worker.workerId(), now)
+                && !port.isRefusedBy(worker);
+    }
+
+    private void lost(WorkerInfo worker) {
+        boolean died = forget(worker);
+        port.leaseExpired(worker);
+        port.warn("worker " + worker.node() + " is lost: no heartbeat" + (died ? ", and its process has ended" : ""));
+    }
+
+    /** Returns whether the worker's process is known to have ended. */
+    private boolean forget(WorkerInfo worker) {
+        stuck.gone(worker.workerId());
+        leaveRequests.gone(worker.workerId());
+        return deaths.gone(worker.workerId());
+    }
+
+    private void publishIf(boolean hasChanged) {
+        if (hasChanged) {
+            publish();
+        }
+    }
+
+    private void publish() {
+        version++;
+        port.publish(roster());
+    }
+
+    public Roster roster() {
+        return new Roster(version, leases.workers(), leases.leaving(), deaths.all(), stuck.all());
+    }
+
+    public List<NodeReport.Lease> leases() {
+        long now = timers.nanos();
+        Set<String> leaving = leases.leaving();
+        return leases.workers().stream()
+                .map(worker -> new NodeReport.Lease(
+                        worker,
+                        leases.silentNanos(worker.workerId(), now) / 1_000_000,
+                        leaving.contains(worker.workerId())))
+                .toList();
+    }
+}
