@@ -2,6 +2,7 @@ package io.akkord.actors.measure;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.akkord.execution.fetch.TransferListener.Way;
 import java.util.List;
 import java.util.Map;
 
@@ -57,15 +58,6 @@ public sealed interface Measurement {
      */
     record Round(String node, long millis, String stream, double rate, long lag, String watermark)
             implements Measurement {}
-
-    enum Way {
-        /** From another worker. */
-        FETCH,
-        /** From the checkpoint store. */
-        LOAD,
-        /** To the checkpoint store. */
-        STORE
-    }
 
     /** What a coordinator has learnt or decided of a member; {@code what} follows its name in a sentence. */
     record Change(String node, long millis, String member, String what) implements Measurement {}

@@ -1,7 +1,7 @@
 package io.akkord.actors.measure;
 
 import io.akkord.actors.measure.Measurement.Transfer;
-import io.akkord.actors.measure.Measurement.Way;
+import io.akkord.execution.fetch.TransferListener;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /** What a worker has moved since its last sample: all bytes, and the longest transfers singly. Safe for use by several threads. */
-public final class TransferTally {
+public final class TransferTally implements TransferListener {
 
     private static final int KEPT = 100;
 
@@ -24,6 +24,7 @@ public final class TransferTally {
     private final Set<String> unreachable = new HashSet<>();
 
     /** One that ends now. */
+    @Override
     public synchronized void add(Way way, String graph, int task, long beganNanos, long bytes) {
         long micros = (System.nanoTime() - beganNanos) / 1000;
         longest.add(new Transfer("", System.currentTimeMillis(), way, graph, task, micros, bytes));
@@ -32,10 +33,12 @@ public final class TransferTally {
         }
     }
 
+    @Override
     public synchronized void received(String worker, long bytes) {
         received.merge(worker, bytes, Long::sum);
     }
 
+    @Override
     public synchronized void notReached(String worker) {
         unreachable.add(worker);
     }

@@ -1,43 +1,36 @@
 package io.akkord.actors.worker;
 
-import io.akkord.actors.worker.ResultEncoder.Encoded;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Holds;
-import io.akkord.core.graph.PartColumn;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
-import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
-import io.akkord.execution.call.TracedBody;
+import io.akkord.execution.call.Suspension;
+import io.akkord.execution.call.ThreadSuspension;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
-import io.akkord.execution.task.TaskBodies;
-import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.task.TaskRun;
+import io.akkord.execution.worker.ResultEncoder.Encoded;
+import io.akkord.execution.worker.TaskCarrier;
+import io.akkord.execution.worker.TaskExecution;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks that one slot runs one after the other, carried by one task actor: each is taken when the one before has succeeded. Of
- * each it takes the inputs from the result store, calls the user's function, encodes the result as far as it must travel, stores
- * it durably if it must be, and puts it into the result store. A run ends with the first task that fails, or that keeps the thread while it waits. It outlives
- * the task actor that started it, if the actor system starts anew meanwhile.
+ * Tasks that one slot runs one after the other, watched by one task actor. A run ends with the first task that fails,
+ * or that keeps the thread while it waits. It outlives its task actor if the actor system restarts meanwhile.
  */
-public final class BodyRun extends TaskRun {
+public final class BodyRun extends TaskRun implements TaskCarrier {
 
     private final WorkerHost host;
-    private final SlotCalls calls;
+    private final TaskExecution execution;
     private final SlotHandoff turn = new SlotHandoff();
-    private final Holds blobs = new Holds();
-    private final ResultEncoder encoder;
+
     private @Nullable BodyRun alsoAsks;
     private Bundle.@Nullable Share share;
     private volatile @Nullable TaskRow row;
@@ -51,34 +44,24 @@ public final class BodyRun extends TaskRun {
     private volatile ExecutingFile.@Nullable Row executing;
     private volatile long beganNanos;
     private volatile long beganAwakeNanos;
-    private volatile boolean pastDeadline;
-    private volatile boolean recalled;
-    private volatile boolean leaked;
-    private boolean settled;
-    private boolean storing;
 
-    /** For the slot's thread, and for whoever has learnt that the run has ended. */
-    private boolean isResolving;
+    /** The thread for which the slot waits, or null if the slot runs the body itself. */
+    private volatile @Nullable Thread resumed;
 
     BodyRun(WorkerHost host) {
         this.host = host;
-        this.calls = new SlotCalls(host, this);
-        this.encoder = new ResultEncoder(host, this::beginStoring, this::settle);
+        this.execution = new TaskExecution(host, this);
     }
 
     /** The present task, or the last one; there has been one since a task actor carries the run. */
-    TaskRow row() {
+    @Override
+    public TaskRow row() {
         return Objects.requireNonNull(row);
     }
 
     /** Monotonic time at which the present task began. */
     long beganNanos() {
         return beganNanos;
-    }
-
-    /** The same by the {@link AwakeClock}, and earlier by what its body ran before it waited. */
-    long beganAwakeNanos() {
-        return beganAwakeNanos;
     }
 
     /** Whether the present body has called for the end of the process, and so never comes back. */
@@ -94,9 +77,7 @@ public final class BodyRun extends TaskRun {
 
     @Override
     protected @Nullable Object run() throws Throwable {
-        try (CurrentSession bound = CurrentSession.bind(calls::session);
-                CommitBarrier barrier = CommitBarrier.bind(() -> host.sessions().awaitCommit(row().graphId()));
-                TaskEnvironment.Binding given = host.environment().bind(blobs);
+        try (TaskEnvironment.Binding given = execution.bind(host.environment());
                 TaskOutput.Binding output = host.monitor().watch(this)) {
             runTasks();
         }
@@ -122,20 +103,16 @@ public final class BodyRun extends TaskRun {
         long began = beganNanos;
         Encoded result = compute(present, noted);
         long ended = System.nanoTime();
-        untold = new Outcome(
+        untold = result.outcome(
                 wallOffset + (began - present.ranNanos()) / 1000,
-                micros(ended - began + present.ranNanos()),
-                micros(began - present.readyNanos()),
-                result.size(),
-                result.digest(),
-                result.place(),
-                result.inline());
+                ended - began + present.ranNanos(),
+                began - present.readyNanos());
         return host.supply().follow(this, ended);
     }
 
     /** The present body waits without this thread. The slot tells the dataflow itself if it may, and else its task actor does. */
     private @Nullable TaskRow suspend(SuspendedException waits) throws SuspendedException {
-        if (executing == null || share != null || recalled) {
+        if (executing == null || share != null || execution.isRecalled()) {
             throw waits;
         }
         tidy();
@@ -155,7 +132,7 @@ public final class BodyRun extends TaskRun {
     }
 
     /** The present body waits, and keeps this thread: the run ends with that. False if the slot can have no other thread. */
-    boolean leaveSlot(SuspendedException wait) {
+    private boolean leaveSlot(SuspendedException wait) {
         if (!keepThread()) {
             return false;
         }
@@ -167,77 +144,71 @@ public final class BodyRun extends TaskRun {
 
     @Override
     protected @Nullable Thread bodyThread() {
-        Thread resumed = calls.resumed();
-        return resumed == null ? super.bodyThread() : resumed;
+        Thread own = resumed;
+        return own == null ? super.bodyThread() : own;
+    }
+
+    @Override
+    public TaskExecution execution() {
+        return execution;
+    }
+
+    @Override
+    public long usedNanos() {
+        return AwakeClock.nanoTime() - beganAwakeNanos;
+    }
+
+    @Override
+    public Suspension newSuspension() {
+        return new ThreadSuspension(host.parked(), this::leaveSlot);
+    }
+
+    @Override
+    public @Nullable Object resume(ThreadSuspension body) throws Throwable {
+        ExecutingFile.Row noted = host.executing().row();
+        resumed = body.thread();
+        noted.runsIn(body.thread());
+        try {
+            return body.resume();
+        } finally {
+            resumed = null;
+            noted.runsIn(Thread.currentThread());
+        }
+    }
+
+    @Override
+    public void returned(@Nullable Object value) {
+        tidy();
+        TaskRow task = row();
+        host.outputs().returned(task.graphId(), task.task(), value);
+    }
+
+    @Override
+    public @Nullable Object bundledInput(int task) {
+        return share == null ? Bundle.ABSENT : share.input(task);
     }
 
     private Encoded compute(TaskRow task, ExecutingFile.Row noted) throws Throwable {
         noted.enter(task.graphId(), task.task(), task.attempt());
         try {
             return compute(task);
-        } catch (SuspendedException waits) {
-            // A body that waits outlives this run.
-            blobs.abandon();
-            throw waits;
         } finally {
             if (executing != null) {
                 noted.leave();
-                blobs.close();
+                execution.releaseBlobs();
             }
         }
     }
 
     private Encoded compute(TaskRow task) throws Throwable {
-        String graph = task.graphId();
-        host.gated().requireAdmitted(graph);
-        TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
-        bodies.code().enter();
-        isResolving = true;
-        TaskBody body = TracedBody.of(bodies, task);
-        isResolving = false;
-        Object value = calls.run(task, body);
-        if (recalled) {
-            throw new CancellationException("the application is shutting down");
-        }
-        tidy();
-        host.outputs().returned(graph, task.task(), value);
-        Encoded result = encoder.encode(task, value, body);
-        settle();
+        Encoded result = execution.compute(task);
         if (share == null || result.size() >= ResultStore.SMALL_BYTES) {
-            host.results().put(graph, task.task(), result.value(), result.size(), result.files());
+            host.results().put(task.graphId(), task.task(), result.value(), result.size(), result.files());
         }
         if (share != null) {
             unkept = result.value();
         }
         return result;
-    }
-
-    @Nullable
-    Object[] inputs(TaskRow task, TaskBody body) throws InputGoneException {
-        int[] tasks = task.inputs();
-        @Nullable Object[] inputs = new Object[tasks.length];
-        for (int i = 0; i < tasks.length; i++) {
-            int input = tasks[i];
-            inputs[i] = task.part(i) == PartColumn.WHOLE
-                    ? input(task.graphId(), input, body.sharesInputs())
-                    : host.results()
-                            .parts()
-                            .get(task.graphId(), input, task.part(i), body.sharesInputs())
-                            .orElseThrow(() -> new InputGoneException(input))
-                            .value();
-        }
-        return inputs;
-    }
-
-    @Nullable
-    Object input(String graph, int task, boolean shares) throws InputGoneException {
-        Object bundled = share == null ? Bundle.ABSENT : share.input(task);
-        return bundled instanceof ResultSnapshot kept
-                ? kept.read(host.codec(graph), shares)
-                : host.results()
-                        .get(graph, task, shares)
-                        .orElseThrow(() -> new InputGoneException(task))
-                        .value();
     }
 
     /** The present task has succeeded; whether the others in the bundle, and through it the dataflow, know that now. */
@@ -258,25 +229,9 @@ public final class BodyRun extends TaskRun {
         return false;
     }
 
-    /**
-     * From here on the present task is not given up any more: another try of it must not meet a result that still becomes
-     * visible. Until then, also while a disk that does not answer keeps its bytes waiting, it is: what is written then stays
-     * unseen.
-     */
-    private synchronized void settle() {
-        if (leaked) {
-            throw new CancellationException("the result is no longer needed");
-        }
-        settled = true;
-    }
-
-    private static int micros(long nanos) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nanos / 1000));
-    }
-
     /** Whether the end of the present task may be told by the slot itself, and another task may come; under the lock. */
     boolean mayBeFollowed() {
-        return !leaked && !row().isGone() && row().mayFollow();
+        return !execution.isGivenUp() && !row().isGone() && row().mayFollow();
     }
 
     /** How its slot comes to the next task. */
@@ -333,13 +288,12 @@ public final class BodyRun extends TaskRun {
     }
 
     /** Another task is the present one; under the lock. */
-    synchronized void goOnWith(TaskRow next, long nowNanos) {
+    void goOnWith(TaskRow next, long nowNanos) {
         beganNanos = nowNanos;
         beganAwakeNanos = AwakeClock.at(nowNanos) - next.ranNanos();
         row = next;
         reported = false;
-        settled = false;
-        storing = false;
+        execution.reset();
     }
 
     /** How the last task ended well, if the dataflow does not know yet; null if it did not. */
@@ -350,40 +304,7 @@ public final class BodyRun extends TaskRun {
 
     /** Interrupts the body for a shutdown. However it ends, its task runs again. */
     void recall() {
-        recalled = true;
+        execution.recall();
         cancel();
-    }
-
-    boolean isRecalled() {
-        return recalled;
-    }
-
-    private synchronized void beginStoring() {
-        storing = true;
-    }
-
-    /** Marks the run as one that took too long, before it is cancelled. Returns false if only its result remains to be stored. */
-    synchronized boolean markPastDeadline() {
-        pastDeadline = pastDeadline || !storing;
-        return pastDeadline;
-    }
-
-    /** Whether the run has ended while it looked for the operation of its task, so that no body ran. */
-    boolean endedWithoutBody() {
-        return isResolving;
-    }
-
-    boolean isPastDeadline() {
-        return pastDeadline;
-    }
-
-    /** Marks the run as one whose end is not waited for any more; false if it is about to come. */
-    synchronized boolean giveUp() {
-        leaked = leaked || !settled;
-        return leaked;
-    }
-
-    boolean isLeaked() {
-        return leaked;
     }
 }

@@ -3,10 +3,7 @@ package io.akkord.actors.worker;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.ProgramCode;
-import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.ValueCodec;
-import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -33,9 +30,7 @@ public final class OuterSessions {
         commits.accept(new GraphId(graph));
     }
 
-    /** @param graph empty if the worker has forgotten it */
-    Session of(Optional<TaskBodies> graph) {
-        TaskBodies bodies = graph.orElseThrow(() -> new CancellationException("the graph of this task has ended"));
-        return node.apply(bodies.code().codec(), bodies.spec(0).program().inTrace(""));
+    Session of(ValueCodec codec, ProgramCode program) {
+        return node.apply(codec, program);
     }
 }

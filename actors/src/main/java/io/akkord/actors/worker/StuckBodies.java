@@ -1,7 +1,7 @@
 package io.akkord.actors.worker;
 
 import io.akkord.core.liveness.StuckBody;
-import java.util.Arrays;
+import io.akkord.execution.worker.TaskEnds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +14,6 @@ import java.util.concurrent.CompletionStage;
  */
 final class StuckBodies {
 
-    private static final int MOST_FRAMES = 30;
-
     private final int limit;
     private final Map<BodyRun, StuckBody> bodies = new LinkedHashMap<>();
     private final CompletableFuture<String> unwell = new CompletableFuture<>();
@@ -26,17 +24,7 @@ final class StuckBodies {
 
     /** Another slot has taken the place of this run's. */
     StuckBody add(BodyRun run, String node) {
-        StuckBody body = new StuckBody(
-                node,
-                run.row().graphId(),
-                run.row().task(),
-                run.row().attempt(),
-                run.isPastDeadline(),
-                run.startMicros() / 1000,
-                Arrays.stream(run.stack())
-                        .limit(MOST_FRAMES)
-                        .map(StackTraceElement::toString)
-                        .toList());
+        StuckBody body = TaskEnds.describe(run, node, run.startMicros() / 1000, run.stack());
         List<StuckBody> all;
         synchronized (this) {
             bodies.put(run, body);

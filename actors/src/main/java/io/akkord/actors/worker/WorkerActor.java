@@ -11,13 +11,16 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.core.link.TickPace;
 import io.akkord.core.liveness.StuckBody;
+import io.akkord.core.protocol.LocalPeerFrame;
 import io.akkord.core.protocol.LocalSupervisorFrame;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.state.TaskRow;
-import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.log.LogFields;
+import io.akkord.execution.worker.Links;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,20 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerActor extends AbstractBehavior<WorkerCommand> implements WorkerShell {
 
-    private static final Duration TICK = Duration.ofMillis(100);
-
-    private static final int TICKS_A_SECOND = 10;
-
     /** So long after a leave is announced, first tasks of graphs that this worker has not heard of may still arrive. */
-    private static final int TICKS_ON_THE_WAY = TICKS_A_SECOND;
-
-    /** A graph whose supervisor has not opened a link for this long, with its coordinator there, is forgotten. */
-    private static final Duration ABANDONED = Duration.ofMinutes(10);
+    private static final int TICKS_ON_THE_WAY = TickPace.TICKS_A_SECOND;
 
     private final TimerScheduler<WorkerCommand> timers;
-    private static final Duration BETWEEN_FETCH_WARNINGS = Duration.ofSeconds(10);
 
-    private long fetchWarningNanos = AwakeClock.nanoTime() - BETWEEN_FETCH_WARNINGS.toNanos();
     private final WorkerHost host;
     private final ActorRef<WorkerCommand> self;
     private final WorkerCore core;
@@ -52,10 +46,8 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     private final Links links;
     private final DirectConnections lines;
     private final Map<BodyRun, ActorRef<TaskActor.Message>> taskActors = new HashMap<>();
-    private final long abandonedNanos;
+
     private final AtomicBoolean flushAsked = new AtomicBoolean();
-    /** Whether the ticks have stopped. It is set under the host's lock, and cleared after a frame was taken. */
-    private final AtomicBoolean isAsleep = new AtomicBoolean();
 
     private boolean reportAsked;
     private long ticks;
@@ -71,15 +63,16 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         super(context);
         this.timers = timers;
         this.self = context.getSelf();
-        this.abandonedNanos = abandoned.toNanos();
+
         this.host = host;
         this.core = host.core();
         this.ends = new BodyEnds(host);
-        this.links = new Links(host, incarnation, self, context.getSystem());
         this.lines = DirectConnections.get(context.getSystem());
+        this.links = new Links(
+                host, incarnation, new ActorNetwork(context.getSystem(), ActorRecipient.of(self), lines), abandoned);
         // From here on slots use this object.
         host.attach(this, context.getSelf());
-        timers.startTimerWithFixedDelay(new WorkerMessage.Tick(), TICK);
+        timers.startTimerWithFixedDelay(new WorkerMessage.Tick(), Links.TICK);
         host.locked(() -> {
             host.supply().assignment().attached();
             host.supply().assignment().runs().forEach(this::takeOver);
@@ -90,7 +83,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
 
     /** The behavior; {@code incarnation} is larger than that of every earlier actor system of this process. */
     public static Behavior<WorkerCommand> create(WorkerHost host, long incarnation) {
-        return create(host, incarnation, ABANDONED);
+        return create(host, incarnation, Links.ABANDONED);
     }
 
     static Behavior<WorkerCommand> create(WorkerHost host, long incarnation, Duration abandoned) {
@@ -122,10 +115,8 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
                 .onMessage(WorkerCommand.SupervisorFrame.class, this::onFrame)
                 .onMessage(WorkerCommand.PeerFrame.class, this::onFrame)
                 .onMessage(LocalSupervisorFrame.class, this::onFrame)
-                .onMessage(WorkerMessage.LocalPeerFrame.class, this::onFrame)
-                .onMessage(WorkerMessage.InputArrived.class, this::onInputArrived)
-                .onMessage(WorkerMessage.PartsFetched.class, this::onPartsFetched)
-                .onMessage(WorkerMessage.InputUnavailable.class, this::onInputUnavailable)
+                .onMessage(LocalPeerFrame.class, this::onFrame)
+                .onMessage(WorkerMessage.Fetched.class, this::onFetched)
                 .onMessage(WorkerMessage.RetryLater.class, this::onRetryLater)
                 .onMessage(WorkerMessage.RetryDue.class, this::onRetryDue)
                 .onMessage(WorkerMessage.Broken.class, this::onBroken)
@@ -145,7 +136,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     }
 
     private void wake() {
-        if (isAsleep.get() && isAsleep.compareAndSet(true, false)) {
+        if (links.wakes()) {
             self.tell(new WorkerMessage.Tick());
         }
     }
@@ -206,35 +197,8 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         }
     }
 
-    private Behavior<WorkerCommand> onInputArrived(WorkerMessage.InputArrived arrived) {
-        host.locked(() -> core.arrived(arrived.graph(), arrived.task(), arrived.size()));
-        return flushSoon();
-    }
-
-    private Behavior<WorkerCommand> onPartsFetched(WorkerMessage.PartsFetched fetched) {
-        host.locked(() -> {
-            for (int i = 0; i < fetched.tasks().length; i++) {
-                if (fetched.failures().containsKey(i)) {
-                    core.unavailable(fetched.graph(), fetched.tasks()[i]);
-                } else {
-                    core.partsArrived(fetched.graph(), fetched.tasks()[i], fetched.parts()[i]);
-                }
-            }
-        });
-        return flushSoon();
-    }
-
-    private Behavior<WorkerCommand> onInputUnavailable(WorkerMessage.InputUnavailable unavailable) {
-        try (LogFields fields = LogFields.of(unavailable.graph(), unavailable.task())) {
-            // An unreadable result is asked for every second, possibly by thousands of graphs.
-            if (AwakeClock.isOver(BETWEEN_FETCH_WARNINGS, fetchWarningNanos)) {
-                fetchWarningNanos = AwakeClock.nanoTime();
-                getContext()
-                        .getLog()
-                        .warn("the result of task {} could not be fetched: {}", unavailable.task(), unavailable.why());
-            }
-        }
-        host.locked(() -> core.unavailable(unavailable.graph(), unavailable.task()));
+    private Behavior<WorkerCommand> onFetched(WorkerMessage.Fetched fetched) {
+        host.locked(fetched.action());
         return flushSoon();
     }
 
@@ -277,29 +241,16 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
 
     private Behavior<WorkerCommand> onTick() {
         if (!timers.isTimerActive(new WorkerMessage.Tick())) {
-            timers.startTimerWithFixedDelay(new WorkerMessage.Tick(), TICK);
+            timers.startTimerWithFixedDelay(new WorkerMessage.Tick(), Links.TICK);
         }
         host.locked(this::departIfItMay);
-        if (++ticks % TICKS_A_SECOND == 0) {
-            host.locked(core::reportExecuting);
-            host.locked(this::sleepIfIdle);
-        }
-        links.tick();
-        for (String graph : links.abandon(abandonedNanos)) {
-            getContext()
-                    .getLog()
-                    .warn("graph {} no longer has a supervisor; this worker discards its tasks and results", graph);
+        ticks++;
+        if (!links.tick(departure == null && taskActors.isEmpty())) {
+            timers.cancel(new WorkerMessage.Tick());
         }
         host.locked(() ->
                 reportAsked |= host.supply().assignment().reporting().overdue(System.nanoTime()) == PendingSend.REPORT);
         return flushSoon();
-    }
-
-    private void sleepIfIdle() {
-        if (departure == null && taskActors.isEmpty() && links.isIdle()) {
-            timers.cancel(new WorkerMessage.Tick());
-            isAsleep.set(true);
-        }
     }
 
     private Behavior<WorkerCommand> flushSoon() {

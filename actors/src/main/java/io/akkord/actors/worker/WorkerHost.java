@@ -1,74 +1,71 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.fetch.StoreWaits;
 import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.ServedResults;
 import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.GraphId;
+import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.WorkerSettings;
+import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.call.ParkedBodies;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.SpaceGauge;
-import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreMarker;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
+import io.akkord.execution.fetch.ServedResults;
 import io.akkord.execution.instance.GatedTasks;
 import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
-import io.akkord.execution.task.TaskBodies;
-import io.akkord.execution.task.UnreadableValueException;
+import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.ValueCodec;
-import java.util.LinkedHashMap;
+import io.akkord.execution.worker.Worker;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * What of a worker outlives its actor systems: slots, running bodies, results, the transfer server, and the dataflow's
  * state. At most one worker actor is attached at a time; the dataflow and the runs are touched under {@link #locked} only,
  * by the actor and by slots that go on with the next task.
  */
-public final class WorkerHost implements ObservedWorker, AutoCloseable {
+public final class WorkerHost extends Worker implements ObservedWorker, AutoCloseable {
 
     private static final AtomicInteger SERIAL = new AtomicInteger();
 
     private final NodeSettings settings;
     private final String workerId = WorkerIdentity.ofThisProcess(SERIAL.getAndIncrement());
-    private final ValueCodec codec;
-    private final WorkerCode code;
+
     private final SlotExecutor slots;
     private final ParkedBodies parked;
     private final OuterSessions sessions = new OuterSessions();
@@ -78,7 +75,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     private final TaskMonitor monitor = new TaskMonitor(this);
     private final ResultStore results;
     private final CheckpointStore checkpoints;
-    private final StoreWaits storeWaits = new StoreWaits();
+
     private final SpaceGauge space;
     private final Provisions provisions;
     private final TaskEnvironment environment;
@@ -87,14 +84,13 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     private final TransferServer transferServer;
     private final TransferClient transferClient;
     private final ExecutorService reader;
-    private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
-    private final Map<String, Long> epochs = new LinkedHashMap<>();
+
     private final HostEffects port;
     private final WorkerCore core;
     private final SlotSupply supply;
     private final StuckBodies stuck;
     private final GatedTasks gated;
-    private final LeaseTimes leases = new LeaseTimes(SleeplessClock::nanoTime);
+
     private final Optional<EmptySlots> emptySlots;
     private final AdaptiveTimeout coordinatorTimeout;
     private long lastIncarnation;
@@ -103,14 +99,11 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     private volatile boolean closed;
 
     private WorkerHost(NodeSettings settings, ClassLoader userClasses) {
+        super(codeOf(settings, userClasses), SleeplessClock::nanoTime);
         this.settings = settings;
         NodeSettings.Worker worker = settings.worker();
-        AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
-        WorkerCode.Stores stores = new WorkerCode.Stores(
-                BucketCode.orDirectory(settings, true),
-                new CodeStore(settings.code().kept()));
-        this.code = new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
-        this.codec = code.of(ProgramCode.NONE).codec();
+
+        ValueCodec codec = codec(ProgramCode.NONE);
         this.foundDead = new ExecutingFiles(settings.storage().executing()).all();
         this.executing = ExecutingFile.open(settings.storage().executing(), workerId, worker.slots());
         this.slots = new SlotExecutor(worker.slots(), userClasses);
@@ -125,7 +118,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
                 settings.storage().spill(),
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
                 new SpillLog(worker.workingMemory()),
-                () -> storeWaits.repeat("", this::stateFolder));
+                () -> storeWaits().repeat("", this::stateFolder));
         this.environment = new TaskEnvironment(provisions, slots::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
         this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
@@ -144,6 +137,14 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         this.supply = new SlotSupply(this, core, worker.slots());
         this.emptySlots = worker.runTasks() ? Optional.empty() : Optional.of(new EmptySlots(results, codec));
         this.gated = GatedTasks.behind(codec.instances().gate(), core, port);
+    }
+
+    private static WorkerCode codeOf(NodeSettings settings, ClassLoader userClasses) {
+        AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
+        WorkerCode.Stores stores = new WorkerCode.Stores(
+                BucketCode.orDirectory(settings, true),
+                new CodeStore(settings.code().kept()));
+        return new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
     }
 
     private static Thread readerThread(Runnable body) {
@@ -166,6 +167,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return lastIncarnation;
     }
 
+    @Override
     public String workerId() {
         return workerId;
     }
@@ -174,31 +176,22 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return settings;
     }
 
-    /** Makes values of the graph's classes. */
-    ValueCodec codec(String graph) {
-        TaskBodies known = bodies.get(graph);
-        return known == null ? codec : known.code().codec();
-    }
-
     @Override
     public WorkerActivity activity(WorkerActivity.Query query, String node) {
         return monitor.activity(query, node);
-    }
-
-    @Override
-    public ValueCodec codec(ProgramCode program) {
-        return code.of(program).codec();
     }
 
     public TaskMonitor monitor() {
         return monitor;
     }
 
-    ResultStore results() {
+    @Override
+    protected ResultStore results() {
         return results;
     }
 
-    TaskEnvironment environment() {
+    @Override
+    protected TaskEnvironment environment() {
         return environment;
     }
 
@@ -216,11 +209,8 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return foundDead;
     }
 
-    StoreWaits storeWaits() {
-        return storeWaits;
-    }
-
-    CheckpointStore checkpoints() {
+    @Override
+    protected CheckpointStore checkpoints() {
         return checkpoints;
     }
 
@@ -229,7 +219,8 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         beforeStoring = check;
     }
 
-    void requireMayStore() {
+    @Override
+    protected void requireMayStore() {
         beforeStoring.run();
         StoreMarker.requireMounted(settings.storage().checkpoints());
     }
@@ -237,19 +228,6 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     private String stateFolder() {
         requireMayStore();
         return settings.storage().checkpoints().resolve(CheckpointStore.STATE_FOLDER);
-    }
-
-    /** Reads from the checkpoint store. A bucket that is away is waited for here, and the supervisor decides about all other failures. */
-    <T> T readStored(String graph, Supplier<T> read) {
-        return checkpoints.isRemote() ? storeWaits.repeat(graph, read) : read.get();
-    }
-
-    private Optional<byte[]> givenValue(String graph, int number) {
-        try {
-            return readStored(graph, () -> checkpoints.read(new GraphId(graph), number));
-        } catch (StoreAwayException away) {
-            throw new UnreadableValueException(String.valueOf(away.getMessage()));
-        }
     }
 
     SlotExecutor slots() {
@@ -260,6 +238,7 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return permits;
     }
 
+    @Override
     public TransferTally transfers() {
         return transfers;
     }
@@ -272,6 +251,62 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return sessions;
     }
 
+    @Override
+    protected Session outerSession(ValueCodec graphCodec, ProgramCode program) {
+        return sessions.of(graphCodec, program);
+    }
+
+    @Override
+    protected void awaitCommit(String graph) {
+        sessions.awaitCommit(graph);
+    }
+
+    @Override
+    protected Relay relay() {
+        return new Relay(workerId, settings.transfer().host(), transferServer.port());
+    }
+
+    @Override
+    protected int inlineLimit() {
+        return settings.worker().inlineLimit();
+    }
+
+    @Override
+    protected Duration interruptGrace() {
+        return settings.worker().interruptGrace();
+    }
+
+    @Override
+    protected void sendNews() {
+        port.send(PendingSend.NEWS);
+    }
+
+    @Override
+    protected long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    protected long awakeAt(long nanos) {
+        return AwakeClock.at(nanos);
+    }
+
+    @Override
+    protected boolean hasRoom(long bytes) {
+        return space.hasRoom(bytes);
+    }
+
+    @Override
+    protected void tryFailed(TaskRow row, Failure failure) {
+        monitor.failed(row, failure);
+    }
+
+    @Override
+    protected void dropGraph(String graph) {
+        super.dropGraph(graph);
+        executing.forget(graph);
+    }
+
     ParkedBodies parked() {
         return parked;
     }
@@ -281,7 +316,8 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return slots.ownsThisThread();
     }
 
-    TransferClient transferClient() {
+    @Override
+    protected TransferClient transferClient() {
         return transferClient;
     }
 
@@ -289,16 +325,12 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
         return transferServer;
     }
 
-    /** Until when coordinators certainly count this worker as alive. */
-    public LeaseTimes leases() {
-        return leases;
-    }
-
     public AdaptiveTimeout coordinatorTimeout() {
         return coordinatorTimeout;
     }
 
-    GatedTasks gated() {
+    @Override
+    protected GatedTasks gated() {
         return gated;
     }
 
@@ -332,11 +364,13 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
                 provisions.spilledBytes());
     }
 
-    ExecutorService reader() {
+    @Override
+    protected ExecutorService reader() {
         return reader;
     }
 
-    WorkerCore core() {
+    @Override
+    protected WorkerCore core() {
         return core;
     }
 
@@ -354,42 +388,14 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     }
 
     /** Lets something happen to the dataflow, or to the runs, while nobody else touches them. */
-    void locked(Runnable change) {
+    @Override
+    protected void locked(Runnable change) {
         supply.locked(change);
-    }
-
-    /** The bodies of a graph, made if this is the first that is heard of it. */
-    TaskBodies openBodies(String graph, ProgramCode program) {
-        return bodies.computeIfAbsent(
-                graph, g -> new TaskBodies(code.of(program), number -> givenValue(graph, number)));
-    }
-
-    /** The bodies of a graph; empty once the graph is forgotten. */
-    Optional<TaskBodies> bodies(String graph) {
-        return Optional.ofNullable(bodies.get(graph));
     }
 
     /** Stops the tasks of a graph and drops its results, as if it had ended. */
     public void discard(GraphId graph) {
         locked(() -> core.received(graph.value(), new ToWorker.CloseGraph()));
-    }
-
-    void forgetGraph(String graph) {
-        dropGraph(graph);
-        epochs.remove(graph);
-        leases.forget(graph);
-    }
-
-    /** Drops what is here of a graph; its supervisor goes on under the same epoch and lease. */
-    void dropGraph(String graph) {
-        bodies.remove(graph);
-        executing.forget(graph);
-        results.closeGraph(graph);
-    }
-
-    /** Highest epoch seen of each graph: instructions of lower ones are refused. */
-    Map<String, Long> epochs() {
-        return epochs;
     }
 
     /** Whether the worker is being stopped for good. */
@@ -403,7 +409,8 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     }
 
     /** Whether slots begin nothing any more; what they run goes on. */
-    boolean isClosed() {
+    @Override
+    protected boolean isClosed() {
         return closed;
     }
 

@@ -1,39 +1,11 @@
 package io.akkord.actors.worker;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.core.link.Payload;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.state.TaskRow;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** What a worker tells itself, or hears from its own node. */
 public sealed interface WorkerMessage extends WorkerCommand.Local {
-
-    /** A frame of another worker in this JVM. */
-    record LocalPeerFrame(
-            String fromWorkerId,
-            long fromIncarnation,
-            long toIncarnation,
-            ActorRef<WorkerCommand> replyTo,
-            long number,
-            Payload payload,
-            long acknowledged)
-            implements WorkerMessage {
-
-        /** The same of a worker elsewhere. */
-        static LocalPeerFrame of(WorkerCommand.PeerFrame frame) {
-            return new LocalPeerFrame(
-                    frame.fromWorkerId(),
-                    frame.fromIncarnation(),
-                    frame.toIncarnation(),
-                    ActorRecipient.refOf(frame.replyTo()),
-                    frame.number(),
-                    new Payload.Piece(frame.body(), frame.more()),
-                    frame.acknowledged());
-        }
-    }
 
     /** From a slot: it has begun a run. */
     record BodyBegun(BodyRun run) implements WorkerMessage {}
@@ -47,19 +19,8 @@ public sealed interface WorkerMessage extends WorkerCommand.Local {
     /** From a task actor: the body ignores its interrupt; its slot is given up. */
     record BodyStuck(BodyRun run) implements WorkerMessage {}
 
-    /** A large input is in the result store. */
-    record InputArrived(String graph, int task, long size) implements WorkerMessage {}
-
-    /**
-     * Copies of parts of these results are in the result store.
-     *
-     * @param failures the positions of the results that could not be had, with the reasons
-     */
-    record PartsFetched(String graph, int[] tasks, int[][] parts, Map<Integer, String> failures)
-            implements WorkerMessage {}
-
-    /** A large input could not be had. */
-    record InputUnavailable(String graph, int task, String why) implements WorkerMessage {}
+    /** A fetch has ended, and the action tells the worker core how. */
+    record Fetched(Runnable action) implements WorkerMessage {}
 
     /** From the lease keeper: links under this registration are void, and graphs without a link should be claimed soon. */
     record RegistrationEnded(long registration) implements WorkerMessage {}

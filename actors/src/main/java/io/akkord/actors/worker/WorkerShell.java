@@ -3,6 +3,7 @@ package io.akkord.actors.worker;
 import akka.actor.typed.ActorRef;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.worker.Links;
 
 /** What the attached worker actor does for the dataflow. From any thread. */
 interface WorkerShell {

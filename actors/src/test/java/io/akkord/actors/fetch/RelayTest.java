@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.actors.measure.TransferTally;
-import io.akkord.actors.node.ServedResults;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.core.graph.ClusterVersion;
@@ -12,6 +11,9 @@ import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.fetch.FetchTarget;
+import io.akkord.execution.fetch.ResultArrival;
+import io.akkord.execution.fetch.ServedResults;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.result.ResultSnapshot;

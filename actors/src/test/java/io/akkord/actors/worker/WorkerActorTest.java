@@ -21,6 +21,7 @@ import io.akkord.core.link.Payload;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalPeerFrame;
 import io.akkord.core.protocol.LocalSupervisorFrame;
 import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.protocol.WorkerCommand;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
@@ -191,10 +191,8 @@ class WorkerActorTest {
                 new WorkerCommand.PeerFrame("w-2", 1, 99, ActorRecipient.of(peer.ref()), 1, false, new byte[0], 0),
                 new LocalSupervisorFrame(
                         "g", 1, 1, ActorRecipient.of(supervisor.ref()), 5, new Payload.Whole(OPTIONS), 0),
-                new WorkerMessage.LocalPeerFrame("w-2", 1, 99, peer.ref(), 1, new Payload.Whole("x"), 0),
-                new WorkerMessage.InputArrived("g", 1, 2),
-                new WorkerMessage.PartsFetched("g", new int[] {1}, new int[][] {{2}}, Map.of()),
-                new WorkerMessage.InputUnavailable("g", 1, "x"),
+                new LocalPeerFrame("w-2", 1, 99, ActorRecipient.of(peer.ref()), 1, new Payload.Whole("x"), 0),
+                new WorkerMessage.Fetched(() -> {}),
                 new WorkerMessage.RetryLater(run.row(), 600_000),
                 new WorkerMessage.RetryDue(run.row()),
                 new WorkerMessage.RegistrationEnded(0),
@@ -208,6 +206,7 @@ class WorkerActorTest {
         List<Class<?>> protocol = new ArrayList<>(RemoteMessages.records(WorkerCommand.class));
         protocol.addAll(RemoteMessages.records(WorkerMessage.class));
         protocol.add(LocalSupervisorFrame.class);
+        protocol.add(LocalPeerFrame.class);
         protocol.removeAll(List.of(WorkerMessage.Stop.class, WorkerMessage.Broken.class));
         Understanding.assertUnderstood(kit, worker, protocol, messages, new Stranger());
         worker.tell(new WorkerMessage.Stop());

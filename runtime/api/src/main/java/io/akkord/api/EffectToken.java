@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.TaskLocals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EffectToken(String graph, int task) {
 
-    private static final ThreadLocal<@Nullable EffectToken> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable EffectToken> CURRENT = TaskLocals.register(new ThreadLocal<>());
 
     /** Restores the thread's previous token when it is closed. */
     public interface Binding extends AutoCloseable {

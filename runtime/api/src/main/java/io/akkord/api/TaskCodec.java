@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.TaskLocals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * shuffle user records. Codecs are thread-safe.
  */
 public abstract class TaskCodec {
-    private static final ThreadLocal<@Nullable TaskCodec> BOUND = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable TaskCodec> BOUND = TaskLocals.register(new ThreadLocal<>());
 
     /** Creates a codec for a runtime implementation. */
     protected TaskCodec() {}

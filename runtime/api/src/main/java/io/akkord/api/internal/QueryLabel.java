@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the SQL text, without secrets
  */
 public record QueryLabel(String id, String step, String text) {
-    private static final ThreadLocal<@Nullable QueryLabel> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable QueryLabel> CURRENT = TaskLocals.register(new ThreadLocal<>());
 
     /** The label for a graph that this thread submits now. */
     public static Optional<QueryLabel> current() {

@@ -4,7 +4,8 @@ package io.akkord.api.internal;
 public final class RowCount {
     public static final long NONE = -1;
 
-    private static final ThreadLocal<long[]> REPORTED = ThreadLocal.withInitial(() -> new long[] {NONE});
+    private static final ThreadLocal<long[]> REPORTED =
+            TaskLocals.register(ThreadLocal.withInitial(() -> new long[] {NONE}));
 
     private RowCount() {}
 

@@ -32,6 +32,8 @@ public record WorkerInfo(
         String path,
         String transferHost,
         int transferPort) {
+    /** A worker with this resource runs every task, whatever node, role or resources the task asks for. */
+    public static final String UNRESTRICTED = "akkord:unrestricted";
 
     public WorkerInfo withoutRoles(Predicate<String> dropped) {
         Set<String> others = roles.stream().filter(dropped.negate()).collect(Collectors.toUnmodifiableSet());

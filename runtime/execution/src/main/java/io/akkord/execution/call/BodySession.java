@@ -202,7 +202,7 @@ public final class BodySession implements Session, RuntimeSession {
 
     @Override
     public UUID randomUUID() {
-        return UUID.fromString(caller.draw("random", () -> UUID.randomUUID().toString()));
+        return UUID.fromString(caller.draw("random", () -> own.randomUUID().toString()));
     }
 
     @Override

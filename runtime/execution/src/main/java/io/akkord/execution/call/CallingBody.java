@@ -1,6 +1,5 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
@@ -12,6 +11,7 @@ import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.code.GraphCode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,19 +19,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try of a body that has asked for its session, on a worker. At its first wait it keeps the thread that it runs in, and the slot
- * gets another one. Where too many have done so a pure body is unwound instead, and begins again with the answers that it has had, as
- * functions in Bazel's Skyframe do.
- *
- * <p>One thread at a time: a slot's, or the body's own while a slot waits for that.
+ * One try of a body that has asked for its session. If its {@link Suspension} unwinds it, it begins again with the
+ * answers that it has had. One thread at a time may use it.
  */
 public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
@@ -43,11 +40,19 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
         /** Tells the supervisor, and does not wait; from any thread. */
         void tell(TaskRow row, ToSupervisor message);
+
+        default Instant now() {
+            return Instant.now();
+        }
+
+        default UUID randomUUID() {
+            return UUID.randomUUID();
+        }
     }
 
     private final TaskRow row;
     private final GraphCode code;
-    private final ParkedBodies parked;
+
     private final Worker worker;
     private final Optional<CallHistory> history;
     /** Each gives a value of its own, or throws. */
@@ -58,20 +63,20 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     /** The questions of a replay that the supervisor has let pass. */
     private final Set<CallId> passed = new HashSet<>();
 
-    private volatile @Nullable Coroutine coroutine;
+    private volatile @Nullable Suspension suspension;
+    private boolean keepsStack;
     /** Completes when the time for its present wait is over, in a cluster that does not record limits. */
     private volatile @Nullable CompletableFuture<Call> timer;
 
-    private Predicate<SuspendedException> leaveSlot = wait -> false;
     private @Nullable BodySession session;
     private int answersTaken;
     /** What the body ends with, whatever it does; null as long as it is not unwound. */
     private @Nullable Exception unwound;
 
-    public CallingBody(TaskRow row, GraphCode code, ParkedBodies parked, Worker worker) {
+    public CallingBody(TaskRow row, GraphCode code, Worker worker) {
         this.row = row;
         this.code = code;
-        this.parked = parked;
+
         this.worker = worker;
         this.history =
                 !ClusterFeature.CHECKED_REPLAY.isIn(row.version) ? Optional.empty() : Optional.of(historyOf(row, code));
@@ -95,11 +100,11 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     /**
      * The session of the body that runs in this thread.
      *
-     * @param leaveSlot ends the slot's run with this and leaves the thread to the body; false if that cannot be
+     * @param waiting says how it waits, and is asked once for each execution
      */
-    public BodySession session(Predicate<SuspendedException> leaveSlot) {
+    public BodySession session(Supplier<Suspension> waiting) {
         if (session == null) {
-            this.leaveSlot = leaveSlot;
+            suspension = waiting.get();
             session = new BodySession(row.task(), code, this, () -> worker.outerSession(row));
         }
         return session;
@@ -167,7 +172,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         }
         answersTaken++;
         // With a thread of its own it never begins again.
-        return Objects.requireNonNull(coroutine == null ? answers.get(call.id()) : answers.remove(call.id()))
+        return Objects.requireNonNull(keepsStack ? answers.remove(call.id()) : answers.get(call.id()))
                 .get();
     }
 
@@ -196,61 +201,35 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     private void await(SuspendedException wait) {
-        Coroutine own = coroutine;
-        if (own == null) {
-            own = keepThread(wait);
-        } else {
-            own.handBack(null, wait);
-        }
-        if (!own.park()) {
-            throw unwind(new CancellationException("the task is no longer needed"));
+        // A body that asks for something else each time would be replayed for ever.
+        boolean mayReplay = !row.isImpure() && answersTaken >= answers.size();
+        unwound = suspension().await(wait, mayReplay).orElse(null);
+        requireNotUnwound();
+        if (!keepsStack && suspension().keepsStack()) {
+            keepsStack = true;
+            history.ifPresent(CallHistory::forgetOwnCalls);
         }
     }
 
-    private Coroutine keepThread(SuspendedException wait) {
-        // One that asks for something else each time would begin again for ever.
-        boolean impure = row.isImpure() || answersTaken < answers.size();
-        Coroutine own = parked.admit(impure);
-        if (own == null) {
-            throw unwind(impure ? tooMany() : wait);
-        }
-        coroutine = own;
-        if (!leaveSlot.test(wait)) {
-            coroutine = null;
-            parked.ended(own);
-            throw unwind(impure ? tooMany() : wait);
-        }
-        history.ifPresent(CallHistory::forgetOwnCalls);
-        return own;
+    /** Returns how the latest execution of the body waits. */
+    public Suspension suspension() {
+        return Objects.requireNonNull(suspension);
     }
 
-    private static AkkordException tooMany() {
-        return new AkkordException(
-                "the worker has no thread left for a task that waits, and this task cannot be replayed"
-                        + " later, because it is not pure; return the tasks from flatMap instead of waiting for"
-                        + " them, or raise akkord.worker.waiting-limit");
+    @Override
+    public Instant now() {
+        return worker.now();
     }
 
-    private Unwinding unwind(Exception end) {
-        unwound = end;
-        return new Unwinding();
+    @Override
+    public UUID randomUUID() {
+        return worker.randomUUID();
     }
 
     /** What its last call gives: a value for the body to keep, or an exception that is thrown. */
     public void answered(CallId call, Supplier<@Nullable Object> answer) {
         stopTimer();
         answers.put(call, answer);
-    }
-
-    /** The thread in which it waits to be {@linkplain #resume resumed}; null if it has to begin again. */
-    public @Nullable Thread thread() {
-        Coroutine own = coroutine;
-        return own == null ? null : own.thread();
-    }
-
-    /** In a slot: goes on to its end or its next wait, and gives or throws as {@link #ended} does. */
-    public @Nullable Object resume() throws Throwable {
-        return Objects.requireNonNull(coroutine).resume();
     }
 
     /**
@@ -268,12 +247,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         session = null;
         unwound = null;
         answersTaken = 0;
-        Coroutine own = coroutine;
-        if (own != null) {
-            parked.ended(own);
-            own.handBack(value, failure);
-            throw new CancellationException("the thread no longer belongs to a slot");
-        }
+        suspension().ended(value, failure);
         if (failure != null) {
             throw failure;
         }
@@ -283,9 +257,6 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     @Override
     public void abandon() {
         stopTimer();
-        Coroutine own = coroutine;
-        if (own != null) {
-            own.abandon();
-        }
+        suspension().abandon();
     }
 }

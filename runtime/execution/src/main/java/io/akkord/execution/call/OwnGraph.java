@@ -6,6 +6,7 @@ import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The graph of a body, for the thread of that body. A call that an earlier try has made adds nothing to it. */
@@ -44,4 +45,8 @@ public interface OwnGraph {
 
     /** Gives an encoded value of the running body to the clients of the graph. */
     void expose(String name, byte[] value);
+
+    default UUID randomUUID() {
+        return UUID.randomUUID();
+    }
 }

@@ -48,6 +48,12 @@ public final class CheckpointStore {
         return new CheckpointStore(place, files instanceof DiskResults disk ? new MountedResults(place, disk) : files);
     }
 
+    /** Creates the store of an inline cluster, which treats a failed access as that of a node does. */
+    public static CheckpointStore inMemory() {
+        StoreLocation place = new StoreLocation("memory://checkpoints");
+        return new CheckpointStore(place, new MountedResults(place, new MemoryResults()));
+    }
+
     /** Whether its methods wait for the network. */
     public boolean isRemote() {
         return files instanceof BucketResults;

@@ -10,7 +10,7 @@ import java.util.List;
  * Results in a directory that may be unmounted or fail while a node runs. As with a bucket, an {@link IOException} means that a
  * file is missing or damaged, and every other failure is a {@link StoreAwayException}.
  */
-record MountedResults(StoreLocation place, DiskResults disk) implements ResultFiles {
+record MountedResults(StoreLocation place, ResultFiles disk) implements ResultFiles {
 
     private interface Access<T> {
         T run() throws IOException;

@@ -8,7 +8,7 @@ import java.util.List;
  * The files of a checkpoint store, each named {@code folder/name}. What is not there is a {@link
  * java.nio.file.NoSuchFileException}.
  */
-sealed interface ResultFiles permits DiskResults, MountedResults, BucketResults {
+sealed interface ResultFiles permits DiskResults, MemoryResults, MountedResults, BucketResults {
 
     /**
      * The bytes of a file.

@@ -1,5 +1,6 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.execution.value.encoded.ChunkedBytes;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -13,20 +14,49 @@ public sealed interface ResultLocation {
     record OnDisk(Path file, long start) implements ResultLocation {}
 
     /** One version of a file. */
-    record InBucket(StoredFile file) implements ResultLocation {
+    record InBucket(StoredFile file) implements Ranged {
 
         /** Of the result, in bytes. */
+        @Override
         public long size() {
             return file.size() - CheckpointHeader.LENGTH;
         }
 
+        @Override
         public InputStream open(long from, long length) throws IOException {
             return Storage.unguarded().open(file, CheckpointHeader.LENGTH + from, length);
         }
 
         /** Bytes of the result, fewer where it ends; fails if it has been replaced. */
+        @Override
         public byte[] range(long from, int length) throws IOException {
             return Storage.unguarded().read(file, CheckpointHeader.LENGTH + from, length);
+        }
+    }
+
+    /** A result that is read by ranges, whose offsets leave out the header. */
+    sealed interface Ranged extends ResultLocation {
+        long size();
+
+        InputStream open(long from, long length) throws IOException;
+
+        byte[] range(long from, int length) throws IOException;
+    }
+
+    record InMemory(ChunkedBytes file) implements Ranged {
+        @Override
+        public long size() {
+            return file.size() - CheckpointHeader.LENGTH;
+        }
+
+        @Override
+        public InputStream open(long from, long length) {
+            return file.open(CheckpointHeader.LENGTH + from, length);
+        }
+
+        @Override
+        public byte[] range(long from, int length) throws IOException {
+            return open(from, length).readAllBytes();
         }
     }
 }

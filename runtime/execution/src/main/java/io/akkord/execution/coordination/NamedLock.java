@@ -4,6 +4,7 @@ import io.akkord.api.Fence;
 import io.akkord.api.FencedLock;
 import io.akkord.api.LockLostException;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.TaskLocals;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.ArbiterClient.Ticket;
 import io.akkord.core.coordination.Ask;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 /** A lock: a limit of one whose holder is told its token. */
 record NamedLock(CoordinationClient client, String name) implements FencedLock {
 
-    private static final ThreadLocal<Set<NamedLock>> HELD = ThreadLocal.withInitial(HashSet::new);
+    private static final ThreadLocal<Set<NamedLock>> HELD = TaskLocals.register(ThreadLocal.withInitial(HashSet::new));
 
     @Override
     public <T> T call(Duration wait, Function<Fence, T> action) {

@@ -1,5 +1,6 @@
 package io.akkord.execution.loop;
 
+import io.akkord.api.internal.TaskLocals;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ public abstract sealed class Fiber permits CallerFiber, ThreadFiber {
 
     static @Nullable Fiber current() {
         return CURRENT.get();
+    }
+
+    /** Returns where the fiber is running, or nothing while it waits. The caller holds the loop's lock. */
+    public final StackTraceElement[] stack() {
+        return thread == null ? new StackTraceElement[0] : thread.getStackTrace();
     }
 
     /** Interrupts the code of this fiber, and never other code that shares its thread. */
@@ -86,7 +92,7 @@ public abstract sealed class Fiber permits CallerFiber, ThreadFiber {
         enter();
         loop.lock.unlock();
         try {
-            process.run(body);
+            TaskLocals.hiddenFrom(() -> process.run(body));
         } finally {
             loop.lock.lock();
             CURRENT.set(outer);

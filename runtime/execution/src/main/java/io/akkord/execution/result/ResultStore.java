@@ -37,7 +37,7 @@ public final class ResultStore implements AutoCloseable {
     private static final int STRIPES = 64;
 
     private final Function<String, ValueCodec> decoders;
-    private final SpillDirectory directory;
+    private final @Nullable SpillDirectory directory;
     private final Spiller spiller;
     private final long memoryLimit;
     private final Map<String, GraphResults> graphs = new ConcurrentHashMap<>();
@@ -57,10 +57,19 @@ public final class ResultStore implements AutoCloseable {
 
     /** As above, for graphs with classes of their own; {@code decoders} gives the codec of each. */
     public ResultStore(Function<String, ValueCodec> decoders, long memoryLimit, Path spillDirectory) {
+        this(decoders, memoryLimit, SpillDirectory.open(spillDirectory));
+    }
+
+    /** Creates a store that keeps everything in memory. */
+    public ResultStore(Function<String, ValueCodec> decoders) {
+        this(decoders, Long.MAX_VALUE, (SpillDirectory) null);
+    }
+
+    private ResultStore(Function<String, ValueCodec> decoders, long memoryLimit, @Nullable SpillDirectory directory) {
         this.decoders = decoders;
 
         this.memoryLimit = memoryLimit;
-        this.directory = SpillDirectory.open(spillDirectory);
+        this.directory = directory;
         this.spiller = new Spiller(decoders, directory, memoryLimit);
         for (int i = 0; i < STRIPES; i++) {
             stripes[i] = new Object();
@@ -112,7 +121,7 @@ public final class ResultStore implements AutoCloseable {
 
     /** As {@link #putEncoded}, of a result that is too large for an array and goes straight to disk. */
     public void putSpilled(String graph, int task, EncodedValue encoded) throws IOException {
-        SpillFile file = SpillFile.write(directory, List.of(encoded.content())).get(0);
+        SpillFile file = spiller.writeFiles(List.of(encoded.content())).get(0);
         keep(graph, task, HeldResult.ofFile(spiller, graph, file));
     }
 
@@ -354,6 +363,8 @@ public final class ResultStore implements AutoCloseable {
     @Override
     public void close() {
         graphs.keySet().forEach(this::closeGraph);
-        directory.close();
+        if (directory != null) {
+            directory.close();
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,14 +37,14 @@ final class Spiller implements MemoryAccount {
     private record Candidate(HeldResult held, double weight) {}
 
     private final Function<String, ValueCodec> codecs;
-    private final SpillDirectory directory;
+    private final @Nullable SpillDirectory directory;
     private final long limit;
     private final LongAdder used = new LongAdder();
     private final AtomicLong onDisk = new AtomicLong();
     private final Set<HeldResult> candidates = ConcurrentHashMap.newKeySet();
     private long pausedUntil = System.nanoTime();
 
-    Spiller(Function<String, ValueCodec> codecs, SpillDirectory directory, long limit) {
+    Spiller(Function<String, ValueCodec> codecs, @Nullable SpillDirectory directory, long limit) {
         this.codecs = codecs;
         this.directory = directory;
         this.limit = limit;
@@ -155,7 +156,7 @@ final class Spiller implements MemoryAccount {
                 contents.add(content(held.graph(), view));
             }
         }
-        List<SpillFile> written = contents.isEmpty() ? List.of() : SpillFile.write(directory, contents);
+        List<SpillFile> written = contents.isEmpty() ? List.of() : writeFiles(contents);
         for (int i = 0; i < written.size(); i++) {
             if (!unwritten.get(i).spilled(written.get(i))) {
                 written.get(i).delete();
@@ -170,5 +171,12 @@ final class Spiller implements MemoryAccount {
             return EncodedValue.of(encoded).content();
         }
         return Objects.requireNonNull(view.value()).content(codecs.apply(graph));
+    }
+
+    List<SpillFile> writeFiles(List<EncodedValue.Content> contents) throws IOException {
+        if (directory == null) {
+            throw new IOException("this worker has no spill directory");
+        }
+        return SpillFile.write(directory, contents);
     }
 }

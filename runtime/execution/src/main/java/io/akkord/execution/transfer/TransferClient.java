@@ -14,7 +14,7 @@ import java.util.function.ObjIntConsumer;
  * Fetches results from other workers. A few connections are kept for a few seconds; so many fetches go on at once as there are
  * threads, the others wait. Safe for use by several threads.
  */
-public final class TransferClient implements AutoCloseable {
+public final class TransferClient implements ResultClient, AutoCloseable {
 
     private static final Duration MOST_IDLE = Duration.ofSeconds(5);
 
@@ -47,6 +47,7 @@ public final class TransferClient implements AutoCloseable {
      * Fetches one result, and makes something of it as it comes. The future is completed on a thread of this client, which must not be blocked; it fails with a
      * {@link TransferException}, or with what the intake throws. Cancelling it before its turn comes spares the fetch.
      */
+    @Override
     public <T> CompletableFuture<T> fetch(String host, int port, String graph, int task, Intake<T> intake) {
         InetSocketAddress peer = InetSocketAddress.createUnresolved(host, port);
         Wire.Request request = new Wire.Request(graph, task);
@@ -67,6 +68,7 @@ public final class TransferClient implements AutoCloseable {
      * @param intake runs again for another source if a relay fails
      * @param keep is given the verified value once, before other workers are sent to the receiver
      */
+    @Override
     public <T> CompletableFuture<RelayRequest.Delivery> fetchRelayed(
             String host, int port, RelayRequest request, Intake<T> intake, Consumer<T> keep) {
         InetSocketAddress holder = InetSocketAddress.createUnresolved(host, port);
@@ -80,6 +82,7 @@ public final class TransferClient implements AutoCloseable {
      * @param arrived is given the parts of each result once their checksum is verified, and the result's position in the request
      * @return the reasons why the other results did not arrive, by position
      */
+    @Override
     public <T> CompletableFuture<Map<Integer, Throwable>> fetchParts(
             String host, int port, PartsRequest request, Intake<T> each, ObjIntConsumer<List<T>> arrived) {
         InetSocketAddress peer = InetSocketAddress.createUnresolved(host, port);

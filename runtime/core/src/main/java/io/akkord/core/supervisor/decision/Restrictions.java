@@ -19,6 +19,9 @@ public final class Restrictions {
 
     /** What a worker lacks to run a task, for people; empty if it may run it. */
     public static List<String> missing(TaskOptions options, WorkerInfo worker) {
+        if (worker.resources().containsKey(WorkerInfo.UNRESTRICTED)) {
+            return List.of();
+        }
         List<String> missing = new ArrayList<>();
         options.node()
                 .filter(node ->

@@ -1,5 +1,6 @@
 package io.akkord.core.worker.slots;
 
+import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.worker.state.GraphQueue;
 import io.akkord.core.worker.state.GraphQueue.Entry;
 import io.akkord.core.worker.state.TaskRow;
@@ -159,7 +160,7 @@ final class ReadyQueue {
     }
 
     private boolean occupy(Map<String, Integer> needs) {
-        if (needs.isEmpty()) {
+        if (needs.isEmpty() || free.containsKey(WorkerInfo.UNRESTRICTED)) {
             return true;
         }
         for (Map.Entry<String, Integer> need : needs.entrySet()) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.Akkord;
 import io.akkord.LocalOptions;
-import io.akkord.actors.fetch.StoreWaits;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
@@ -20,6 +19,7 @@ import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.SupportFiles;
+import io.akkord.execution.fetch.StoreWaits;
 import io.akkord.storage.Storage;
 import io.akkord.storage.testkit.S3Server;
 import java.io.IOException;

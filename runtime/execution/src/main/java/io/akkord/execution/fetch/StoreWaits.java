@@ -1,11 +1,12 @@
-package io.akkord.actors.fetch;
+package io.akkord.execution.fetch;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.execution.checkpoint.StoreAwayException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -20,7 +21,8 @@ public final class StoreWaits {
 
     private record Wait(String graph, String reason) {}
 
-    private final Map<Thread, Wait> waits = new ConcurrentHashMap<>();
+    /** Each call has a key of its own, because the tasks of an inline session share a thread. */
+    private final Map<Object, Wait> waits = new LinkedHashMap<>();
 
     /**
      * Repeats an access with back-off for as long as it throws a {@link StoreAwayException}.
@@ -29,34 +31,37 @@ public final class StoreWaits {
      * @throws CancellationException if the thread is interrupted
      */
     public <T> T repeat(String graph, Supplier<T> access) {
+        Object call = new Object();
         try {
             for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
                 try {
                     return access.get();
                 } catch (StoreAwayException away) {
-                    note(graph, away);
+                    note(call, graph, away);
                 }
-                TimeUnit.MILLISECONDS.sleep(pause);
+                Surroundings.sleep(Duration.ofMillis(pause));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while waiting for the checkpoint store");
         } finally {
-            waits.remove(Thread.currentThread());
+            synchronized (this) {
+                waits.remove(call);
+            }
         }
     }
 
     /** Keeps the first reason, because later ones differ in details such as the name of a temporary file. */
-    private void note(String graph, StoreAwayException away) {
+    private synchronized void note(Object call, String graph, StoreAwayException away) {
         Thread thread = Thread.currentThread();
         String reason = UnicodeText.abbreviate(String.valueOf(away.getMessage()), MOST_REASON_CHARS, "…");
-        if (!thread.isInterrupted() && waits.putIfAbsent(thread, new Wait(graph, reason)) == null) {
+        if (!thread.isInterrupted() && waits.putIfAbsent(call, new Wait(graph, reason)) == null) {
             LOG.warn("a task waits because {}", reason);
         }
     }
 
     /** Returns one reason for each graph that waits. */
-    public Map<String, String> reasons() {
+    public synchronized Map<String, String> reasons() {
         return waits.values().stream().collect(Collectors.toMap(Wait::graph, Wait::reason, (first, second) -> first));
     }
 }

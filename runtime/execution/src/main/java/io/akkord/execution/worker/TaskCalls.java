@@ -1,23 +1,22 @@
-package io.akkord.actors.worker;
+package io.akkord.execution.worker;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.RetryPolicy;
-import io.akkord.api.Session;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.CallFailure;
-import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.BodySession;
 import io.akkord.execution.call.CallingBody;
-import io.akkord.execution.executing.ExecutingFile;
+import io.akkord.execution.call.ThreadSuspension;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.log.LoggedTry;
 import io.akkord.execution.result.ResultSnapshot;
@@ -31,45 +30,29 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the bodies of one run their sessions, and goes on with those that have waited. For the thread in which the run began. */
-final class SlotCalls implements CallingBody.Worker {
+/**
+ * Calls the bodies of one carrier with their inputs, sessions, permits and tokens, and continues those that have
+ * waited.
+ */
+final class TaskCalls {
 
-    private final WorkerHost host;
-    private final BodyRun run;
+    private final Worker worker;
+    private final TaskCarrier run;
     /** The present body, if it has asked for its session. */
     private @Nullable CallingBody present;
 
-    private volatile @Nullable Thread resumed;
-
-    SlotCalls(WorkerHost host, BodyRun run) {
-        this.host = host;
+    TaskCalls(Worker worker, TaskCarrier run) {
+        this.worker = worker;
         this.run = run;
     }
 
     BodySession session() {
         if (present == null) {
-            TaskBodies bodies = host.bodies(run.row().graphId())
+            TaskBodies bodies = worker.bodies(run.row().graphId())
                     .orElseThrow(() -> new CancellationException("the graph of this task has ended"));
-            present = new CallingBody(run.row(), bodies.code(), host.parked(), this);
+            present = new CallingBody(run.row(), bodies.code(), worker);
         }
-        return present.session(run::leaveSlot);
-    }
-
-    @Override
-    public Session outerSession(TaskRow row) {
-        return host.sessions().of(host.bodies(row.graphId()));
-    }
-
-    @Override
-    public void tell(TaskRow row, ToSupervisor message) {
-        host.locked(() -> host.core().tells(row, message));
-        host.port().send(PendingSend.NEWS);
-    }
-
-    /** The thread for which the slot waits; null if it runs the body itself. From any thread. */
-    @Nullable
-    Thread resumed() {
-        return resumed;
+        return present.session(run::newSuspension);
     }
 
     /**
@@ -79,18 +62,48 @@ final class SlotCalls implements CallingBody.Worker {
      */
     @Nullable
     Object run(TaskRow task, TaskBody body) throws Throwable {
-        BodyWait waited = task.waited;
         present = null;
-        if (waited != null) {
-            CallingBody calling = (CallingBody) waited.body;
-            calling.answered(waited.call, answer(task, Objects.requireNonNull(waited.answer)));
-            Thread own = calling.thread();
-            if (own != null) {
-                return resume(calling, own);
+        if (task.waited != null) {
+            CallingBody calling = deliverAnswer(task);
+            if (calling.suspension() instanceof ThreadSuspension parked && parked.keepsStack()) {
+                return run.resume(parked);
             }
             present = calling;
         }
-        return begin(task, body, run.inputs(task, body));
+        return begin(task, body, inputs(task, body));
+    }
+
+    CallingBody deliverAnswer(TaskRow task) throws InputGoneException {
+        BodyWait waited = Objects.requireNonNull(task.waited);
+        CallingBody calling = (CallingBody) waited.body;
+        calling.answered(waited.call, answer(task, Objects.requireNonNull(waited.answer)));
+        return calling;
+    }
+
+    private @Nullable Object[] inputs(TaskRow task, TaskBody body) throws InputGoneException {
+        int[] tasks = task.inputs();
+        @Nullable Object[] inputs = new Object[tasks.length];
+        for (int i = 0; i < tasks.length; i++) {
+            int input = tasks[i];
+            inputs[i] = task.part(i) == PartColumn.WHOLE
+                    ? input(task.graphId(), input, body.sharesInputs())
+                    : worker.results()
+                            .parts()
+                            .get(task.graphId(), input, task.part(i), body.sharesInputs())
+                            .orElseThrow(() -> new InputGoneException(input))
+                            .value();
+        }
+        return inputs;
+    }
+
+    private @Nullable Object input(String graph, int task, boolean shares) throws InputGoneException {
+        Object bundled = run.bundledInput(task);
+        return bundled instanceof ResultSnapshot kept
+                ? kept.read(worker.codec(graph), shares)
+                : worker.results()
+                        .get(graph, task, shares)
+                        .orElseThrow(() -> new InputGoneException(task))
+                        .value();
     }
 
     private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
@@ -163,27 +176,15 @@ final class SlotCalls implements CallingBody.Worker {
         }
     }
 
-    private @Nullable Object resume(CallingBody calling, Thread own) throws Throwable {
-        ExecutingFile.Row noted = host.executing().row();
-        resumed = own;
-        noted.runsIn(own);
-        try {
-            return calling.resume();
-        } finally {
-            resumed = null;
-            noted.runsIn(Thread.currentThread());
-        }
-    }
-
     private Supplier<@Nullable Object> answer(TaskRow task, ToWorker.Answer answer) throws InputGoneException {
         CallFailure failure = answer.failure().orElse(null);
-        ValueCodec codec = host.codec(task.graphId());
+        ValueCodec codec = worker.codec(task.graphId());
         if (failure != null) {
             return () -> {
                 throw exception(failure, codec);
             };
         }
-        ResultSnapshot value = ResultSnapshot.shared(run.input(task.graphId(), answer.result(), true));
+        ResultSnapshot value = ResultSnapshot.shared(input(task.graphId(), answer.result(), true));
         return () -> value.read(codec, false);
     }
 

@@ -1,6 +1,5 @@
-package io.akkord.actors.fetch;
+package io.akkord.execution.fetch;
 
-import io.akkord.actors.measure.TransferTally;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -15,7 +14,7 @@ public record FetchTarget(
         ResultStore results,
         CheckpointStore checkpoints,
         TaskEnvironment environment,
-        TransferTally transfers) {
+        TransferListener transfers) {
 
     /** The same intake, whose blobs go to the worker's scratch folder and into these holds. */
     <T> Intake<T> into(Holds holds, Intake<T> intake) {

@@ -1,9 +1,5 @@
-package io.akkord.actors.worker;
+package io.akkord.core.worker.link;
 
-import akka.actor.typed.ActorRef;
-import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.link.CborMessageCodec;
-import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.link.LinkEnd;
 import io.akkord.core.link.Payload;
@@ -13,6 +9,7 @@ import io.akkord.core.message.ToWorker;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LocalSupervisorFrame;
 import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.protocol.Recipient;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,28 +23,26 @@ import org.jspecify.annotations.Nullable;
  * A worker's links to the supervisors of its graphs, at most one a graph: that of the highest epoch, and within it of the
  * latest registration. Frames of lower epochs are refused, which fences a supervisor that woke up beside its successor.
  */
-final class SupervisorLinks {
+public final class SupervisorLinks {
 
     private static final int WINDOW = 8;
-    private static final CborMessageCodec<ToSupervisor> OUT = new CborMessageCodec<>(ToSupervisor.class);
-    private static final CborMessageCodec<ToWorker> IN = new CborMessageCodec<>(ToWorker.class);
 
     private record Link(
             long epoch,
             long registration,
-            ActorRef<GraphCommand> supervisor,
+            Recipient<GraphCommand> supervisor,
             Route<GraphCommand> route,
             LinkEnd<ToSupervisor, ToWorker> end) {}
 
     /** Takes a supervisor's message. */
-    interface Receiver {
+    public interface Receiver {
         void accept(String graph, ToWorker message);
     }
 
     private final String workerId;
     private final Map<String, Long> epochs;
     private final LeaseTimes leases;
-    private final DirectConnections lines;
+    private final WorkerNetwork network;
     private final Consumer<Runnable> leaving;
     private final Receiver receiver;
     private final Map<String, Link> links = new LinkedHashMap<>();
@@ -59,28 +54,28 @@ final class SupervisorLinks {
     private final TreeMap<String, Long> unclaimed = new TreeMap<>();
 
     /**
-     * No links yet.
+     * Starts without links.
      *
-     * @param epochs highest epoch seen of each graph, kept by the host
+     * @param epochs highest epoch seen of each graph, kept by the worker
      * @param leases is told under which registration each graph's link is
-     * @param leaving takes frames, to be sent when the host's lock is given back
+     * @param leaving takes frames, to be sent when the worker's lock is released
      */
-    SupervisorLinks(
+    public SupervisorLinks(
             String workerId,
             Map<String, Long> epochs,
             LeaseTimes leases,
-            DirectConnections lines,
+            WorkerNetwork network,
             Consumer<Runnable> leaving,
             Receiver receiver) {
         this.workerId = workerId;
-        this.lines = lines;
+        this.network = network;
         this.leaving = leaving;
         this.receiver = receiver;
         this.leases = leases;
         this.epochs = epochs;
     }
 
-    void receive(LocalSupervisorFrame frame) {
+    public void receive(LocalSupervisorFrame frame, long nowNanos) {
         String graph = frame.graph();
         Link link = links.get(graph);
         if (frame.epoch() < epochs.getOrDefault(graph, 0L) || isOfAnother(link, frame)) {
@@ -89,10 +84,10 @@ final class SupervisorLinks {
         }
         if (link == null || isNewer(link, frame.epoch(), frame.registration())) {
             if (frame.number() != 1) {
-                // The begin comes again. What is behind it may be a straggler of a graph that has ended here.
+                // The first frame will be resent. A later one may belong to a graph that has ended here.
                 return;
             }
-            link = link(frame.epoch(), frame.registration(), ActorRecipient.refOf(frame.replyTo()));
+            link = link(frame.epoch(), frame.registration(), frame.replyTo());
             links.put(graph, link);
             epochs.put(graph, frame.epoch());
             leases.linked(graph, frame.registration());
@@ -101,7 +96,7 @@ final class SupervisorLinks {
         if (link.registration() == frame.registration()) {
             active.add(graph);
             link.end()
-                    .receive(frame.number(), frame.payload(), frame.acknowledged(), System.nanoTime())
+                    .receive(frame.number(), frame.payload(), frame.acknowledged(), nowNanos)
                     .forEach(message -> receiver.accept(graph, message));
         }
     }
@@ -114,12 +109,12 @@ final class SupervisorLinks {
         return link != null
                 && frame.epoch() == link.epoch()
                 && frame.registration() == link.registration()
-                && !ActorRecipient.refOf(frame.replyTo()).equals(link.supervisor());
+                && !frame.replyTo().equals(link.supervisor());
     }
 
     /** Tells a supervisor that it is not obeyed; if it was no straggler, it begins a later epoch. */
     private void refuse(LocalSupervisorFrame frame, long obeyed) {
-        Route<GraphCommand> route = lines.to(ActorRecipient.refOf(frame.replyTo()));
+        Route<GraphCommand> route = network.toSupervisor(frame.replyTo());
         GraphCommand refusal = new GraphCommand.WorkerFrame(
                 workerId, obeyed, frame.registration(), GraphCommand.WorkerFrame.OBEYS_ANOTHER, false, new byte[0], 0);
         leaving.accept(() -> route.send(refusal));
@@ -129,14 +124,14 @@ final class SupervisorLinks {
         return epoch > link.epoch() || (epoch == link.epoch() && registration > link.registration());
     }
 
-    private Link link(long epoch, long registration, ActorRef<GraphCommand> supervisor) {
-        Route<GraphCommand> route = lines.to(supervisor);
-        boolean local = supervisor.path().address().hasLocalScope();
+    private Link link(long epoch, long registration, Recipient<GraphCommand> supervisor) {
+        Route<GraphCommand> route = network.toSupervisor(supervisor);
+        boolean local = network.isLocal(supervisor);
         LinkEnd<ToSupervisor, ToWorker> end = new LinkEnd<>(
                 local,
                 WINDOW,
-                OUT,
-                IN,
+                network.codecs().toSupervisor(),
+                network.codecs().toWorker(),
                 (number, payload, acknowledged) ->
                         leaving.accept(() -> route.send(frame(epoch, registration, number, payload, acknowledged))));
         return new Link(epoch, registration, supervisor, route, end);
@@ -150,7 +145,7 @@ final class SupervisorLinks {
     }
 
     /** Links under a registration are void: their graphs wait for a new one, like those that have none. */
-    void registrationEnded(long registration, long nowNanos) {
+    public void registrationEnded(long registration, long nowNanos) {
         for (String graph : epochs.keySet()) {
             Link link = links.get(graph);
             if (link == null || link.registration() == registration) {
@@ -160,7 +155,7 @@ final class SupervisorLinks {
     }
 
     /** Takes the graphs that no supervisor has claimed for so long. */
-    List<String> abandoned(long nanos, long nowNanos) {
+    public List<String> abandoned(long nanos, long nowNanos) {
         if (unclaimed.isEmpty()) {
             return List.of();
         }
@@ -172,7 +167,7 @@ final class SupervisorLinks {
         return graphs;
     }
 
-    void send(String graph, ToSupervisor message) {
+    public void send(String graph, ToSupervisor message) {
         Link link = links.get(graph);
         if (link != null) {
             link.end().send(message);
@@ -180,16 +175,16 @@ final class SupervisorLinks {
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return links.isEmpty();
     }
 
-    boolean hasRoom(String graph) {
+    public boolean hasRoom(String graph) {
         Link link = links.get(graph);
         return link != null && link.end().hasRoom();
     }
 
-    void flush(long nowNanos) {
+    public void flush(long nowNanos) {
         for (String graph : active) {
             Link link = links.get(graph);
             if (link != null) {
@@ -199,7 +194,7 @@ final class SupervisorLinks {
         active.clear();
     }
 
-    void tick(long nowNanos) {
+    public void tick(long nowNanos) {
         for (Link link : links.values()) {
             if (link.end().tick(nowNanos)) {
                 link.route().doubt();

@@ -1,4 +1,4 @@
-package io.akkord.actors.node;
+package io.akkord.execution.fetch;
 
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.PartColumn;
@@ -39,7 +39,7 @@ public record StoredResults(CheckpointStore checkpoints) implements ResultSource
                 .locate(graph, task)
                 .map(place -> place instanceof ResultLocation.OnDisk local
                         ? EncodedSource.of(local.file(), local.start(), size)
-                        : new EncodedSource(size, () -> ((ResultLocation.InBucket) place).open(0, size)))
+                        : new EncodedSource(size, () -> ((ResultLocation.Ranged) place).open(0, size)))
                 .flatMap(source -> checkpoints
                         .digest(graph, task)
                         .filter(crc -> size > MOST_CHECKED_BYTES || source.hasChecksum(crc))
@@ -60,7 +60,7 @@ public record StoredResults(CheckpointStore checkpoints) implements ResultSource
                 .locate(id, task)
                 .flatMap(place -> place instanceof ResultLocation.OnDisk local
                         ? EncodedParts.toSend(local.file(), local.start(), parts)
-                        : EncodedParts.toSend(new BucketRanges((ResultLocation.InBucket) place), parts))
+                        : EncodedParts.toSend(new StoredRanges((ResultLocation.Ranged) place), parts))
                 .or(() -> ofWhole(id, task, parts)
                         .map(found -> found.stream().map(EncodedSource::toSend).toList()));
     }
@@ -95,15 +95,15 @@ public record StoredResults(CheckpointStore checkpoints) implements ResultSource
                 .locate(graph, task)
                 .flatMap(place -> place instanceof ResultLocation.OnDisk local
                         ? EncodedParts.read(local.file(), local.start(), parts)
-                        : EncodedParts.read(new BucketRanges((ResultLocation.InBucket) place), parts));
+                        : EncodedParts.read(new StoredRanges((ResultLocation.Ranged) place), parts));
     }
 
     /** Serves one request, and streams the parts that would take its arrays beyond {@link #LARGE_REMOTE_BYTES}. */
-    private static final class BucketRanges implements EncodedParts.Ranges {
-        private final ResultLocation.InBucket result;
+    private static final class StoredRanges implements EncodedParts.Ranges {
+        private final ResultLocation.Ranged result;
         private long bytesInArrays;
 
-        BucketRanges(ResultLocation.InBucket result) {
+        StoredRanges(ResultLocation.Ranged result) {
             this.result = result;
         }
 

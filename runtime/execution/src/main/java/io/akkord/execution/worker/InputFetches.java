@@ -1,11 +1,11 @@
-package io.akkord.actors.worker;
+package io.akkord.execution.worker;
 
-import io.akkord.actors.fetch.FetchTarget;
-import io.akkord.actors.fetch.PartsArrival;
-import io.akkord.actors.fetch.ResultArrival;
-import io.akkord.actors.measure.Measurement.Way;
 import io.akkord.core.message.WorkerAddress;
-import io.akkord.execution.clock.AwakeClock;
+import io.akkord.execution.fetch.FetchTarget;
+import io.akkord.execution.fetch.PartsArrival;
+import io.akkord.execution.fetch.ResultArrival;
+import io.akkord.execution.fetch.TransferListener.Way;
+import io.akkord.execution.log.LogFields;
 import io.akkord.execution.transfer.PartsRequest;
 import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferException;
@@ -20,42 +20,49 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Brings large inputs, or parts of them, into the result store: from other workers and from the checkpoint store. */
+/**
+ * Brings large inputs, or parts of them, from other workers and the checkpoint store into the result store. Each fetch
+ * ends with an action that tells the worker core, and that must run under the worker's lock.
+ */
 final class InputFetches {
 
     /** So long nothing is fetched again from a worker that could not be reached. */
     private static final long AVOIDED_NANOS = 30_000_000_000L;
 
-    private final WorkerHost host;
+    private static final long BETWEEN_WARNINGS_NANOS = 10_000_000_000L;
+    private static final Logger LOG = LoggerFactory.getLogger(InputFetches.class);
+
+    private final Worker worker;
+    private long warnedNanos;
 
     /** Workers from which a fetch has failed, as they could not be reached, with the time. */
     private final Map<String, Long> notReached = new ConcurrentHashMap<>();
 
-    InputFetches(WorkerHost host) {
-        this.host = host;
+    InputFetches(Worker worker) {
+        this.worker = worker;
+        this.warnedNanos = worker.awakeNanos() - BETWEEN_WARNINGS_NANOS;
     }
 
     /** Their ids, as a set of the caller's. */
     Set<String> notReached() {
-        long now = AwakeClock.nanoTime();
+        long now = worker.awakeNanos();
         notReached.values().removeIf(at -> now - at > AVOIDED_NANOS);
         return new HashSet<>(notReached.keySet());
     }
 
-    CompletionStage<WorkerMessage> fetch(WorkerAddress from, String graph, int task, int[] parts) {
+    CompletionStage<Runnable> fetch(WorkerAddress from, String graph, int task, int[] parts) {
         if (parts.length > 0) {
             return fetchParts(from, graph, new int[] {task}, new int[][] {parts});
         }
-        Relay self = new Relay(
-                host.workerId(),
-                host.settings().transfer().host(),
-                host.transferServer().port());
-        return answer(graph, task, Way.FETCH, arrival -> arrival.fetch(host.transferClient(), from, self)
+        Relay self = worker.relay();
+        return answer(graph, task, Way.FETCH, arrival -> arrival.fetch(worker.transferClient(), from, self)
                 .whenComplete((size, error) -> note(from.workerId(), error)));
     }
 
-    CompletionStage<WorkerMessage> readCheckpoint(String graph, int task, int[] parts) {
+    CompletionStage<Runnable> readCheckpoint(String graph, int task, int[] parts) {
         if (parts.length > 0) {
             return readStoredParts(graph, new int[] {task}, new int[][] {parts});
         }
@@ -63,29 +70,30 @@ final class InputFetches {
                 graph,
                 task,
                 Way.LOAD,
-                arrival -> CompletableFuture.supplyAsync(() -> host.readStored(graph, arrival::load), host.reader()));
+                arrival ->
+                        CompletableFuture.supplyAsync(() -> worker.readStored(graph, arrival::load), worker.reader()));
     }
 
-    /** Whatever goes wrong, the dataflow gets its answer, and no file stays but those that the store holds. */
-    private CompletionStage<WorkerMessage> answer(
+    /** Whatever goes wrong, the core gets its answer, and no file stays but those that the store holds. */
+    private CompletionStage<Runnable> answer(
             String graph, int task, Way way, Function<ResultArrival, CompletionStage<Long>> getting) {
         long began = System.nanoTime();
         ResultArrival arrival = new ResultArrival(target(graph), task);
         return CompletableFuture.completedFuture(arrival)
                 .thenCompose(getting)
                 .whenComplete((size, error) -> arrival.close())
-                .<WorkerMessage>thenApply(size -> {
-                    host.transfers().add(way, graph, task, began, size);
-                    return new WorkerMessage.InputArrived(graph, task, size);
+                .<Runnable>thenApply(size -> {
+                    worker.transfers().add(way, graph, task, began, size);
+                    return () -> worker.core().arrived(graph, task, size);
                 })
-                .exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(cause(error))));
+                .exceptionally(error -> unavailable(graph, task, String.valueOf(cause(error))));
     }
 
-    /** Fetches parts of several results in one request; the answer is one {@link WorkerMessage.PartsFetched}. */
-    CompletionStage<WorkerMessage> fetchParts(WorkerAddress from, String graph, int[] tasks, int[][] parts) {
+    /** Fetches parts of several results in one request. */
+    CompletionStage<Runnable> fetchParts(WorkerAddress from, String graph, int[] tasks, int[][] parts) {
         PartsArrival arrival = new PartsArrival(target(graph), tasks, parts);
-        ValueCodec codec = host.codec(graph);
-        return arrival.answer(Way.FETCH, () -> host.transferClient()
+        ValueCodec codec = worker.codec(graph);
+        return arrival.answer(Way.FETCH, () -> worker.transferClient()
                         .fetchParts(
                                 from.transferHost(),
                                 from.transferPort(),
@@ -96,21 +104,21 @@ final class InputFetches {
                             // The last result shows whether the worker could be reached in the end.
                             note(from.workerId(), failures.get(tasks.length - 1));
                             if (arrival.bytes() > 0) {
-                                host.transfers().received(from.workerId(), arrival.bytes());
+                                worker.transfers().received(from.workerId(), arrival.bytes());
                             }
                             return failures;
                         }))
-                .thenApply(reasons -> new WorkerMessage.PartsFetched(graph, tasks, parts, reasons));
+                .thenApply(reasons -> () -> partsFetched(graph, tasks, parts, reasons.keySet()));
     }
 
     /** As {@link #fetchParts}, from the checkpoint store. */
-    CompletionStage<WorkerMessage> readStoredParts(String graph, int[] tasks, int[][] parts) {
+    CompletionStage<Runnable> readStoredParts(String graph, int[] tasks, int[][] parts) {
         PartsArrival arrival = new PartsArrival(target(graph), tasks, parts);
         return arrival.answer(Way.LOAD, () -> {
                     Map<Integer, Throwable> failures = new ConcurrentHashMap<>();
                     CompletableFuture<?>[] reads = new CompletableFuture<?>[tasks.length];
                     Arrays.setAll(reads, i -> CompletableFuture.supplyAsync(
-                                    () -> host.readStored(graph, () -> arrival.readStored(i)), host.reader())
+                                    () -> worker.readStored(graph, () -> arrival.readStored(i)), worker.reader())
                             .thenAccept(values -> arrival.keep(values, i))
                             .exceptionally(error -> {
                                 failures.put(i, error);
@@ -118,12 +126,40 @@ final class InputFetches {
                             }));
                     return CompletableFuture.allOf(reads).thenApply(done -> failures);
                 })
-                .thenApply(reasons -> new WorkerMessage.PartsFetched(graph, tasks, parts, reasons));
+                .thenApply(reasons -> () -> partsFetched(graph, tasks, parts, reasons.keySet()));
+    }
+
+    private void partsFetched(String graph, int[] tasks, int[][] parts, Set<Integer> failed) {
+        for (int i = 0; i < tasks.length; i++) {
+            if (failed.contains(i)) {
+                worker.core().unavailable(graph, tasks[i]);
+            } else {
+                worker.core().partsArrived(graph, tasks[i], parts[i]);
+            }
+        }
+    }
+
+    Runnable unavailable(String graph, int task, String reason) {
+        return () -> {
+            // An unreadable result is asked for every second, possibly by thousands of graphs.
+            if (worker.awakeNanos() - warnedNanos >= BETWEEN_WARNINGS_NANOS) {
+                warnedNanos = worker.awakeNanos();
+                try (LogFields fields = LogFields.of(graph, task)) {
+                    LOG.warn("the result of task {} could not be fetched: {}", task, reason);
+                }
+            }
+            worker.core().unavailable(graph, task);
+        };
     }
 
     private FetchTarget target(String graph) {
         return new FetchTarget(
-                graph, host.codec(graph), host.results(), host.checkpoints(), host.environment(), host.transfers());
+                graph,
+                worker.codec(graph),
+                worker.results(),
+                worker.checkpoints(),
+                worker.environment(),
+                worker.transfers());
     }
 
     private void note(String workerId, @Nullable Throwable error) {
@@ -131,8 +167,8 @@ final class InputFetches {
             notReached.remove(workerId);
         } else if (cause(error) instanceof TransferException failure
                 && failure.reason() == TransferException.Reason.UNREACHABLE) {
-            notReached.put(workerId, AwakeClock.nanoTime());
-            host.transfers().notReached(workerId);
+            notReached.put(workerId, worker.awakeNanos());
+            worker.transfers().notReached(workerId);
         }
     }
 

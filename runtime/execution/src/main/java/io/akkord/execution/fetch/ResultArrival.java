@@ -1,4 +1,4 @@
-package io.akkord.actors.fetch;
+package io.akkord.execution.fetch;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Blob;
@@ -12,7 +12,7 @@ import io.akkord.execution.checkpoint.ResultReader;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.RelayRequest;
-import io.akkord.execution.transfer.TransferClient;
+import io.akkord.execution.transfer.ResultClient;
 import io.akkord.execution.value.PartsForm;
 import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.EncodedValue;
@@ -43,7 +43,7 @@ public final class ResultArrival implements AutoCloseable {
     }
 
     /** Fetches it from its holder, or from a relay if the graph's version allows that, and gives its size. */
-    public CompletionStage<Long> fetch(TransferClient client, WorkerAddress holder, Relay self) {
+    public CompletionStage<Long> fetch(ResultClient client, WorkerAddress holder, Relay self) {
         String host = holder.transferHost();
         int port = holder.transferPort();
         CompletionStage<Long> decoded = target.codec().writesLayouts()

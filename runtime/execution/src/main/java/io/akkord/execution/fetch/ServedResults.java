@@ -1,4 +1,4 @@
-package io.akkord.actors.node;
+package io.akkord.execution.fetch;
 
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;

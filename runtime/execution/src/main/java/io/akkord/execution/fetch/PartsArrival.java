@@ -1,11 +1,10 @@
-package io.akkord.actors.fetch;
+package io.akkord.execution.fetch;
 
-import io.akkord.actors.measure.Measurement.Way;
-import io.akkord.actors.node.StoredResults;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
+import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.result.StoredParts;
 import io.akkord.execution.transfer.Intake;

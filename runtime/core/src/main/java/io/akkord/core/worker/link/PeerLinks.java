@@ -1,18 +1,13 @@
-package io.akkord.actors.worker;
+package io.akkord.core.worker.link;
 
-import akka.actor.Address;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
-import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.link.CborMessageCodec;
-import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.link.LinkEnd;
 import io.akkord.core.link.Payload;
 import io.akkord.core.link.Route;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.WorkerAddress;
+import io.akkord.core.protocol.LocalPeerFrame;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.WorkerCommand;
-import io.akkord.execution.clock.AwakeClock;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,11 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A worker's links to other workers, each for one pair of incarnations. */
-final class PeerLinks {
+public final class PeerLinks {
 
     private static final int WINDOW = 16;
 
@@ -35,21 +29,20 @@ final class PeerLinks {
     /** A worker that accepts connections may be silent for so long before it is reported. */
     private static final long SLOW_NANOS = 30_000_000_000L;
 
-    private static final CborMessageCodec<ToPeer> CODEC = new CborMessageCodec<>(ToPeer.class);
-
-    private record Link(long incarnation, Address address, Route<WorkerCommand> route, LinkEnd<ToPeer, ToPeer> end) {}
+    private record Link(
+            long incarnation,
+            Recipient<WorkerCommand> recipient,
+            Route<WorkerCommand> route,
+            LinkEnd<ToPeer, ToPeer> end) {}
 
     /** Takes a peer's message. */
-    interface Receiver {
+    public interface Receiver {
         void accept(String workerId, ToPeer message);
     }
 
     private final String workerId;
     private final long incarnation;
-    private final ActorRef<WorkerCommand> self;
-    private final ActorRefResolver resolver;
-    private final DirectConnections lines;
-    private final Predicate<Address> members;
+    private final WorkerNetwork network;
     private final Consumer<Runnable> leaving;
     private final Receiver receiver;
     private final TreeMap<String, Link> links = new TreeMap<>();
@@ -61,74 +54,58 @@ final class PeerLinks {
     private final Map<String, Long> silent = new HashMap<>();
 
     /**
-     * No links yet.
+     * Starts without links.
      *
-     * @param members whether a node of this address is in the cluster
-     * @param leaving takes frames, to be sent when the host's lock is given back
+     *  @param leaving takes frames, to be sent when the worker's lock is released
      */
-    PeerLinks(
-            String workerId,
-            long incarnation,
-            ActorRef<WorkerCommand> self,
-            ActorRefResolver resolver,
-            DirectConnections lines,
-            Predicate<Address> members,
-            Consumer<Runnable> leaving,
-            Receiver receiver) {
+    public PeerLinks(
+            String workerId, long incarnation, WorkerNetwork network, Consumer<Runnable> leaving, Receiver receiver) {
         this.workerId = workerId;
         this.incarnation = incarnation;
-        this.self = self;
-        this.resolver = resolver;
-        this.lines = lines;
-        this.members = members;
+        this.network = network;
         this.leaving = leaving;
         this.receiver = receiver;
     }
 
-    void know(List<WorkerAddress> peers) {
+    public void know(List<WorkerAddress> peers) {
         for (WorkerAddress peer : peers) {
             if (!peer.workerId().equals(workerId)) {
                 addresses.put(peer.workerId(), peer);
-                ActorRef<WorkerCommand> ref = resolver.resolveActorRef(peer.path());
+                Recipient<WorkerCommand> ref = network.resolve(peer);
                 if (link(peer.workerId(), peer.incarnation(), ref) != null) {
-                    lines.listensAt(ref, peer.transferHost(), peer.transferPort());
+                    network.listensAt(ref, peer);
                 }
             }
         }
     }
 
-    @Nullable
-    WorkerAddress address(String peer) {
+    public @Nullable WorkerAddress address(String peer) {
         return addresses.get(peer);
     }
 
     /** The present link to an incarnation, made if it is new; null if that incarnation has been followed by another. */
-    private @Nullable Link link(String peer, long peerIncarnation, ActorRef<WorkerCommand> ref) {
+    private @Nullable Link link(String peer, long peerIncarnation, Recipient<WorkerCommand> ref) {
         Link link = links.get(peer);
         if (link != null && link.incarnation() > peerIncarnation) {
             return null;
         }
         if (link == null || link.incarnation() < peerIncarnation) {
-            if (link != null && !link.address().equals(ref.path().address())) {
-                lines.drop(link.address());
+            if (link != null) {
+                network.drop(link.recipient(), Optional.of(ref));
             }
-            Route<WorkerCommand> route = lines.onDemand(ref);
-            link = new Link(peerIncarnation, ref.path().address(), route, end(peerIncarnation, route, isLocal(ref)));
+            Route<WorkerCommand> route = network.toPeer(ref);
+            link = new Link(peerIncarnation, ref, route, end(peerIncarnation, route, network.isLocal(ref)));
             links.put(peer, link);
         }
         return link;
-    }
-
-    private static boolean isLocal(ActorRef<?> ref) {
-        return ref.path().address().hasLocalScope();
     }
 
     private LinkEnd<ToPeer, ToPeer> end(long peerIncarnation, Route<WorkerCommand> route, boolean local) {
         return new LinkEnd<>(
                 local,
                 WINDOW,
-                CODEC,
-                CODEC,
+                network.codecs().toPeer(),
+                network.codecs().toPeer(),
                 (number, payload, acknowledged) ->
                         leaving.accept(() -> route.send(frame(peerIncarnation, number, payload, acknowledged))));
     }
@@ -139,16 +116,16 @@ final class PeerLinks {
                         workerId,
                         incarnation,
                         peerIncarnation,
-                        ActorRecipient.of(self),
+                        network.self(),
                         number,
                         piece.more(),
                         piece.bytes(),
                         acknowledged)
-                : new WorkerMessage.LocalPeerFrame(
-                        workerId, incarnation, peerIncarnation, self, number, payload, acknowledged);
+                : new LocalPeerFrame(
+                        workerId, incarnation, peerIncarnation, network.self(), number, payload, acknowledged);
     }
 
-    void receive(WorkerMessage.LocalPeerFrame frame) {
+    public void receive(LocalPeerFrame frame, long nowNanos) {
         if (frame.toIncarnation() != incarnation) {
             return;
         }
@@ -157,12 +134,12 @@ final class PeerLinks {
         if (link != null) {
             active.add(link.end());
             link.end()
-                    .receive(frame.number(), frame.payload(), frame.acknowledged(), AwakeClock.nanoTime())
+                    .receive(frame.number(), frame.payload(), frame.acknowledged(), nowNanos)
                     .forEach(message -> receiver.accept(from, message));
         }
     }
 
-    void send(String peer, ToPeer message) {
+    public void send(String peer, ToPeer message) {
         Link link = links.get(peer);
         if (link != null) {
             link.end().send(message);
@@ -170,17 +147,17 @@ final class PeerLinks {
         }
     }
 
-    void flush(long nowNanos) {
+    public void flush(long nowNanos) {
         active.forEach(end -> end.flush(nowNanos));
         active.clear();
     }
 
     /** Whether nothing waits for an acknowledgement or has to be acknowledged. */
-    boolean isIdle() {
+    public boolean isIdle() {
         return links.values().stream().allMatch(link -> link.end().isIdle());
     }
 
-    void tick(long nowNanos) {
+    public void tick(long nowNanos) {
         links.forEach((peer, link) -> {
             if (link.route().isCongested()) {
                 link.end().postponeResending(nowNanos);
@@ -198,27 +175,28 @@ final class PeerLinks {
     }
 
     /** Ids of workers that do not answer. */
-    List<String> unanswered() {
+    public List<String> unanswered(long nowNanos) {
         return links.entrySet().stream()
-                .filter(link -> link.getValue().end().isUnanswered() && !mayBeSlow(link.getKey(), link.getValue()))
+                .filter(link ->
+                        link.getValue().end().isUnanswered() && !mayBeSlow(link.getKey(), link.getValue(), nowNanos))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private boolean mayBeSlow(String peer, Link link) {
-        long now = AwakeClock.nanoTime();
+    private boolean mayBeSlow(String peer, Link link, long now) {
         return link.route().isOpen() && now - silent.getOrDefault(peer, now) < SLOW_NANOS;
     }
 
     private boolean isGone(String peer, long nowNanos) {
         Link link = links.get(peer);
         return link == null
-                || (nowNanos - silent.getOrDefault(peer, nowNanos) > SILENT_NANOS && !members.test(link.address()));
+                || (nowNanos - silent.getOrDefault(peer, nowNanos) > SILENT_NANOS
+                        && !network.isMember(link.recipient()));
     }
 
-    /** Or frames would go to it for ever. Its process never comes back under this id. */
+    /** Stops resending frames to a worker. Its process never comes back under this id. */
     private void forget(String peer) {
-        Optional.ofNullable(links.remove(peer)).ifPresent(link -> lines.drop(link.address()));
+        Optional.ofNullable(links.remove(peer)).ifPresent(link -> network.drop(link.recipient(), Optional.empty()));
         addresses.remove(peer);
         silent.remove(peer);
     }

@@ -1,15 +1,16 @@
-package io.akkord.actors.worker;
+package io.akkord.execution.worker;
 
-import io.akkord.actors.measure.Measurement.Way;
 import io.akkord.api.GraphId;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Parts;
 import io.akkord.api.scratch.ScratchFile;
 import io.akkord.core.message.Completions;
+import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.execution.checkpoint.StoreAwayException;
+import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
@@ -29,11 +30,20 @@ import org.jspecify.annotations.Nullable;
  * @param beforeStoring runs before the first write, which is repeated for as long as the store is away
  * @param beforeVisible runs before anybody can see a stored result; if it throws, nobody does
  */
-record ResultEncoder(WorkerHost host, Runnable beforeStoring, Runnable beforeVisible) {
+public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable beforeVisible) {
     private static final byte[] NOT_INLINE = {};
 
     /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
-    record Encoded(ResultSnapshot value, long size, int digest, byte place, byte[] inline, List<ScratchFile> files) {
+    public record Encoded(
+            ResultSnapshot value, long size, int digest, byte place, byte[] inline, List<ScratchFile> files) {
+        public Outcome outcome(long startMicros, long runNanos, long waitNanos) {
+            return new Outcome(startMicros, micros(runNanos), micros(waitNanos), size, digest, place, inline);
+        }
+
+        private static int micros(long nanos) {
+            return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nanos / 1000));
+        }
+
         static Encoded inline(ResultSnapshot value, byte[] bytes) {
             return new Encoded(
                     value, bytes.length, ValueCodec.digest(bytes).crc32c(), Completions.INLINE, bytes, List.of());
@@ -72,9 +82,9 @@ record ResultEncoder(WorkerHost host, Runnable beforeStoring, Runnable beforeVis
     }
 
     Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) {
-        ValueCodec codec = host.codec(task.graphId());
+        ValueCodec codec = worker.codec(task.graphId());
         boolean isShared = body.sharesResult();
-        int limit = body.grows() ? Integer.MAX_VALUE : host.settings().worker().inlineLimit();
+        int limit = body.grows() ? Integer.MAX_VALUE : worker.inlineLimit();
         byte[] small = codec.encodeUpTo(value, limit).orElse(NOT_INLINE);
         if (small.length > 0) {
             return Encoded.inline(
@@ -86,19 +96,19 @@ record ResultEncoder(WorkerHost host, Runnable beforeStoring, Runnable beforeVis
         }
         long began = System.nanoTime();
         Encoded stored = store(task, Encoded.of(kept, codec, Completions.CHECKPOINT), codec);
-        host.transfers().add(Way.STORE, task.graphId(), task.task(), began, stored.size());
+        worker.transfers().add(Way.STORE, task.graphId(), task.task(), began, stored.size());
         return stored;
     }
 
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) {
         beforeStoring.run();
-        return host.storeWaits().repeat(task.graphId(), () -> write(task, result, codec));
+        return worker.storeWaits().repeat(task.graphId(), () -> write(task, result, codec));
     }
 
     private Encoded write(TaskRow task, Encoded result, ValueCodec codec) {
         GraphId graph = new GraphId(task.graphId());
-        host.requireMayStore();
-        if (!host.space().hasRoom(result.size())) {
+        worker.requireMayStore();
+        if (!worker.hasRoom(result.size())) {
             throw new StoreAwayException(
                     "the disk of the checkpoint store or of the spill directory has no room for " + result.size()
                             + " bytes; free up disk space",
@@ -106,7 +116,7 @@ record ResultEncoder(WorkerHost host, Runnable beforeStoring, Runnable beforeVis
         }
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
-        CheckpointStore store = host.checkpoints();
+        CheckpointStore store = worker.checkpoints();
         return store.asIncarnation(graph, task.graph.life, task.task(), bytes, isCurrent -> {
                     Runnable check = () -> {
                         isCurrent.run();

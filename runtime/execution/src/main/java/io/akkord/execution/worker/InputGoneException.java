@@ -1,7 +1,7 @@
-package io.akkord.actors.worker;
+package io.akkord.execution.worker;
 
 /** An input that was in the result store is not there any more, such as a spilled one whose file is damaged. */
-final class InputGoneException extends Exception {
+public final class InputGoneException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int task;
