@@ -222,9 +222,11 @@ public final class EventLoop implements AutoCloseable {
 
     /** Runs one event, timer or fiber, and returns false if there is none. */
     boolean step() {
-        for (ThreadFiber fiber : blocked.isEmpty() ? List.<ThreadFiber>of() : List.copyOf(blocked)) {
-            if (!fiber.isBlockedByWaitingFiber()) {
-                fiber.awaitTurnEnd();
+        if (!blocked.isEmpty()) {
+            List<ThreadFiber> before = List.copyOf(blocked);
+            before.forEach(ThreadFiber::unblock);
+            if (!blocked.containsAll(before)) {
+                return true;
             }
         }
         boolean overtakes = order != null && !(runnable.isEmpty() && idle.isEmpty()) && order.nextInt(4) == 0;
@@ -299,6 +301,13 @@ public final class EventLoop implements AutoCloseable {
     public void close() {
         isClosed = true;
         killed();
-        settle();
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            settle();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

@@ -53,12 +53,13 @@ final class ThreadFiber extends Fiber {
 
     private void endTurn() {
         hasTurn = false;
+        loop.blocked.remove(this);
         turnChanged.signalAll();
         loop.changed.signalAll();
     }
 
     /** Also returns if the fiber is blocked by one that waits, since that one needs the loop in order to continue. */
-    void awaitTurnEnd() {
+    private void awaitTurnEnd() {
         try {
             while (hasTurn) {
                 if (turnChanged.awaitNanos(BETWEEN_LOCK_CHECKS_NANOS) <= 0 && isBlockedByWaitingFiber()) {
@@ -66,22 +67,37 @@ final class ThreadFiber extends Fiber {
                     return;
                 }
             }
-            loop.blocked.remove(this);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    boolean isBlockedByWaitingFiber() {
+    /** Lets a blocked fiber finish its turn if it can. A crash releases locks, so a dead holder is unwound. */
+    void unblock() {
+        ThreadFiber holder = loop.parked.get(lockOwner());
+        if (holder != null && !holder.process.isAlive() && holder.mayContinue != null) {
+            holder.mayContinue = () -> true;
+            holder.wake();
+        } else if (!isBlockedByWaitingFiber()) {
+            awaitTurnEnd();
+        }
+    }
+
+    private boolean isBlockedByWaitingFiber() {
+        long owner = lockOwner();
+        return loop.parked.containsKey(owner)
+                || owner == Thread.currentThread().getId()
+                || loop.blocked.stream().anyMatch(other -> other.thread != null && other.thread.getId() == owner);
+    }
+
+    /** Returns the id of the thread that holds the user's lock which this fiber wants, or -1. */
+    private long lockOwner() {
         Thread own = thread;
         if (own == null || own.getState() == Thread.State.RUNNABLE) {
-            return false;
+            return -1;
         }
         ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(own.getId());
-        return info != null
-                && !loop.lock.hasQueuedThread(own)
-                && (loop.parked.containsKey(info.getLockOwnerId())
-                        || info.getLockOwnerId() == Thread.currentThread().getId());
+        return info == null || loop.lock.hasQueuedThread(own) ? -1 : info.getLockOwnerId();
     }
 
     @Override
