@@ -1,0 +1,134 @@
+package io.akkord.execution.worker;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.Parts;
+import io.akkord.api.scratch.ScratchFile;
+import io.akkord.core.message.Completions;
+import io.akkord.core.worker.state.Outcome;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.ResultBytes;
+import io.akkord.execution.checkpoint.StoreAwayException;
+import io.akkord.execution.fetch.TransferListener.Way;
+import io.akkord.execution.result.ResultSnapshot;
+import io.akkord.execution.task.TaskBody;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.ValueDigest;
+import io.akkord.execution.value.encoded.EncodedValue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes what a body has returned as far as it must travel, and stores it durably if it must be; in the slot's thread.
+ *
+ * @param beforeStoring runs before the first write, which is repeated for as long as the store is away
+ * @param beforeVisible runs before anybody can see a stored result; if it throws, nobody does
+ */
+public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable beforeVisible) {
+    private static final byte[] NOT_INLINE = {};
+
+    /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
+    public record Encoded(
+            ResultSnapshot value, long size, int digest, byte place, byte[] inline, List<ScratchFile> files) {
+        public Outcome outcome(long startMicros, long runNanos, long waitNanos) {
+            return new Outcome(startMicros, micros(runNanos), micros(waitNanos), size, digest, place, inline);
+        }
+
+        private static int micros(long nanos) {
+            return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nanos / 1000));
+        }
+
+        static Encoded inline(ResultSnapshot value, byte[] bytes) {
+            return new Encoded(
+                    value, bytes.length, ValueCodec.digest(bytes).crc32c(), Completions.INLINE, bytes, List.of());
+        }
+
+        static Encoded stored(InputStream in, long size, ValueCodec codec) throws IOException {
+            CRC32C crc = new CRC32C();
+            ResultSnapshot value = ResultSnapshot.shared(codec.decode(new CheckedInputStream(in, crc), size));
+            return new Encoded(
+                    value,
+                    size,
+                    (int) crc.getValue(),
+                    Completions.CHECKPOINT,
+                    NOT_INLINE,
+                    value.measure(codec).files());
+        }
+
+        static Encoded of(ResultSnapshot value, ValueCodec codec, byte place) {
+            ValueDigest measure = value.measure(codec);
+            ValueCodec.Digest digest = measure.digest();
+            if (digest.size() > EncodedValue.MOST_BYTES) {
+                throw new OperationRefusedException("the result has " + digest.size()
+                        + " bytes, which is more than 1 TiB; split it across several tasks, for example by"
+                        + " using smaller partitions");
+            }
+            boolean isParts = value instanceof ResultSnapshot.Shared shared && shared.value() instanceof Parts;
+            if (digest.size() > EncodedValue.MOST_IN_ARRAY
+                    && !codec.writesLayouts()
+                    && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
+                throw new OperationRefusedException("the result has " + digest.size()
+                        + " bytes, and a graph of cluster version 2 allows 2 GiB; split it across several tasks, or run"
+                        + " \"akkord upgrade\" and submit the graph again with this release");
+            }
+            return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());
+        }
+    }
+
+    Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) {
+        ValueCodec codec = worker.codec(task.graphId());
+        boolean isShared = body.sharesResult();
+        int limit = body.grows() ? Integer.MAX_VALUE : worker.inlineLimit();
+        byte[] small = codec.encodeUpTo(value, limit).orElse(NOT_INLINE);
+        if (small.length > 0) {
+            return Encoded.inline(
+                    isShared ? ResultSnapshot.shared(value) : ResultSnapshot.returned(value, small), small);
+        }
+        ResultSnapshot kept = isShared ? ResultSnapshot.shared(value) : ResultSnapshot.returned(value, codec);
+        if (!task.mustBeDurable()) {
+            return Encoded.of(kept, codec, Completions.HELD);
+        }
+        long began = System.nanoTime();
+        Encoded stored = store(task, Encoded.of(kept, codec, Completions.CHECKPOINT), codec);
+        worker.transfers().add(Way.STORE, task.graphId(), task.task(), began, stored.size());
+        return stored;
+    }
+
+    private Encoded store(TaskRow task, Encoded result, ValueCodec codec) {
+        beforeStoring.run();
+        return worker.storeWaits().repeat(task.graphId(), () -> write(task, result, codec));
+    }
+
+    private Encoded write(TaskRow task, Encoded result, ValueCodec codec) {
+        GraphId graph = new GraphId(task.graphId());
+        worker.requireMayStore();
+        if (!worker.hasRoom(result.size())) {
+            throw new StoreAwayException(
+                    "the disk of the checkpoint store or of the spill directory has no room for " + result.size()
+                            + " bytes; free up disk space",
+                    null);
+        }
+        ResultBytes bytes =
+                new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
+        CheckpointStore store = worker.checkpoints();
+        return store.asIncarnation(graph, task.graph.life, task.task(), bytes, isCurrent -> {
+                    Runnable check = () -> {
+                        isCurrent.run();
+                        beforeVisible.run();
+                    };
+                    if (task.options().impure()) {
+                        return store.storeFirst(
+                                graph, task.task(), bytes, check, (in, size) -> Encoded.stored(in, size, codec));
+                    }
+                    store.store(graph, task.task(), bytes, check);
+                    return Optional.<Encoded>empty();
+                })
+                .orElse(result);
+    }
+}
