@@ -13,7 +13,9 @@ import io.akkord.cluster.node.OwningSession;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.SettingsFiles;
+import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.execution.loop.EventLoop;
 import io.akkord.execution.operation.ProgramClasses;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -63,14 +65,15 @@ public final class Akkord {
 
     /**
      * Opens a session that runs tasks in the calling thread in a deterministic order, which is useful for debugging. An
-     * inline session has no journal, so its graphs do not survive a restart.
+     * inline session keeps its journal in memory, so its graphs do not survive a restart.
      *
      * <p>To test timers and retry backoffs without waiting for them, use a
      * {@link TestSession}.
      */
     public static Session inline() {
         begin(CALLERS.getCallerClass());
-        return new InlineSession();
+        return new InlineSession(
+                new InlineCluster(EventLoop.inRealTime(), ProgramClasses.ofThisThread(), TestSession.CODECS, false));
     }
 
     /**

@@ -1,18 +1,27 @@
 package io.akkord;
 
-import io.akkord.execution.inline.InlineFaults;
+import io.akkord.api.Experimental;
+import io.akkord.api.internal.Surroundings;
+import io.akkord.core.link.LinkCodecs;
+import io.akkord.execution.inline.InlineCluster;
+import io.akkord.execution.inline.InlineCodecs;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.execution.inline.VirtualClock;
 import io.akkord.execution.instance.NamedInstances;
+import io.akkord.execution.loop.EventLoop;
+import io.akkord.execution.loop.LoopProcess;
 import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.persistence.schema.StoredEventCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 
 /**
- * Runs graphs for unit tests in memory, in the test's thread, and in a deterministic order. The session uses virtual
- * time, which moves only when the test calls {@link #advance} or blocks in {@code compute} or {@code await}. A blocking
- * call skips over timers and retry backoffs, and fails immediately if nothing could ever complete it.
+ * Runs graphs for unit tests on the production engine, in memory and in a deterministic order. The session uses virtual time,
+ * which moves only when the test calls {@link #advance} or blocks in {@code compute} or {@code await}. A blocking call skips over
+ * timers and retry backoffs, and fails immediately if nothing could ever complete it.
+ *
+ * <p>Tasks run in the test's thread, except that a method which can wait gets a thread of its own. Only one of these threads runs
+ * at a time. To test a program under crashes, outages and cancellations, use a {@link Sweep}.
  *
  * <pre>{@code
  * try (TestSession test = TestSession.start()) {
@@ -26,27 +35,32 @@ import java.util.function.Predicate;
  */
 public final class TestSession extends InlineSession {
 
-    private final VirtualClock clock;
-    private final InlineFaults faults;
+    /** As in a local session, events are encoded, while messages to the worker stay objects. */
+    static final InlineCodecs CODECS = new InlineCodecs(StoredEventCodec.INSTANCE, LinkCodecs.NONE);
 
+    private final InlineCluster cluster;
     private final NamedInstances instances;
 
-    private TestSession(VirtualClock clock, InlineFaults faults, NamedInstances instances) {
-        super(ProgramClasses.ofThisThread(instances), clock, faults);
+    private TestSession(InlineCluster cluster, NamedInstances instances) {
+        super(cluster);
+        this.cluster = cluster;
         this.instances = instances;
-        this.clock = clock;
-        this.faults = faults;
+    }
+
+    TestSession(InlineCluster cluster, LoopProcess process, NamedInstances instances) {
+        super(cluster, process);
+        this.cluster = cluster;
+        this.instances = instances;
     }
 
     /**
      * Starts a session whose virtual clock shows midnight UTC on Monday, January 1, 2001.
      *
      * <p>The session uses no journal files or network ports, but rejects values that cannot be serialized, as a cluster
-     * does. Deadlines, priorities and worker placement have no effect. To test those features or concurrency, use
-     * {@link Akkord#local(java.nio.file.Path)} with a temporary directory.
+     * does. Its worker runs every task, whatever resources or nodes the task asks for.
      */
     public static TestSession start() {
-        return startAt(Instant.parse("2001-01-01T00:00:00Z"));
+        return startAt(InlineCluster.VIRTUAL_START);
     }
 
     /**
@@ -56,7 +70,51 @@ public final class TestSession extends InlineSession {
      *     affected
      */
     public static TestSession startAt(Instant time) {
-        return new TestSession(new VirtualClock(time), new InlineFaults(), new NamedInstances());
+        NamedInstances instances = new NamedInstances();
+        return new TestSession(
+                new InlineCluster(EventLoop.inVirtualTime(time), ProgramClasses.ofThisThread(instances), CODECS, false),
+                instances);
+    }
+
+    /**
+     * Replaces the session's worker with several, which have four slots each. Every task then runs on a thread of its own.
+     *
+     * @return this session
+     * @throws IllegalStateException if the session has been used already
+     */
+    @Experimental
+    public TestSession withWorkers(int count) {
+        cluster.useWorkers(count);
+        return this;
+    }
+
+    /**
+     * Lets a seed decide the order of concurrent tasks and messages. The same seed gives the same order. Every task then runs on a
+     * thread of its own.
+     *
+     * @return this session
+     */
+    @Experimental
+    public TestSession withSeed(long seed) {
+        cluster.useSeed(seed);
+        return this;
+    }
+
+    /** Opens a further client with the same graphs, workers and clock. Closing it ends no graph. */
+    @Experimental
+    public TestSession newClient() {
+        return new TestSession(cluster, cluster.loop().process("another client"), instances);
+    }
+
+    /**
+     * Gives the calling task a duration. In a test session the time is virtual, and other tasks, deadlines and timeouts continue
+     * meanwhile. Anywhere else the thread really sleeps, so the same fake service also works with {@link Akkord#local()}.
+     *
+     * @throws InterruptedException if the task is cancelled or exceeds its deadline
+     */
+    @Experimental
+    public static void sleep(Duration time) throws InterruptedException {
+        Surroundings.sleep(time);
     }
 
     /**
@@ -93,8 +151,7 @@ public final class TestSession extends InlineSession {
         if (time.isNegative()) {
             throw new IllegalArgumentException("the time to advance is " + time + "; it must not be negative");
         }
-        clock.expeditePolls();
-        clock.sleep(time);
+        cluster.advance(time);
     }
 
     /**
@@ -103,7 +160,7 @@ public final class TestSession extends InlineSession {
      * can also call this method.
      */
     public void killWorker() {
-        faults.killNow();
+        cluster.lostCompletions().loseNext();
     }
 
     /**
@@ -116,6 +173,6 @@ public final class TestSession extends InlineSession {
      * @param keys selects tasks by key; set a predictable key with {@link io.akkord.api.Task#withKey}
      */
     public void killWorkerIn(Predicate<String> keys) {
-        faults.killIn(keys);
+        cluster.lostCompletions().loseOnceIn(keys);
     }
 }

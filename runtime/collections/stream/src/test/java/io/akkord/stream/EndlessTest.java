@@ -28,10 +28,10 @@ public class EndlessTest extends StreamFixture {
         Kept sink = Kept.fresh();
         RecordStream<Instant> ticks = streams.ticks(Duration.ofSeconds(1));
         StreamHandle stream = ticks.start("ticks", sink);
-        clock.sleep(Duration.ofSeconds(25));
+        cluster.advance(Duration.ofSeconds(25));
         assertThat(stream.status().rate()).isBetween(0.8, 1.2);
         stream.pause();
-        clock.sleep(Duration.ofMillis(35_500));
+        cluster.advance(Duration.ofMillis(35_500));
 
         ticks.start("ticks", sink, TO_THE_END).await();
 
@@ -71,7 +71,7 @@ public class EndlessTest extends StreamFixture {
                 Click.at("a", 3_001, 10).json() + Click.at("b", 3_002, 10).json(),
                 StandardOpenOption.APPEND);
 
-        clock.sleep(Duration.ofSeconds(1));
+        cluster.advance(Duration.ofSeconds(1));
 
         assertThat(sink.records()).contains(new Pair<>("a", 10L), new Pair<>("b", 12L));
     }
@@ -81,7 +81,7 @@ public class EndlessTest extends StreamFixture {
         Kept sink = Kept.fresh();
         RecordStream<Instant> ticks = streams.ticks(Duration.ofSeconds(1));
         StreamHandle stream = ticks.start("ticks", sink);
-        clock.sleep(Duration.ofSeconds(15));
+        cluster.advance(Duration.ofSeconds(15));
         stream.pause();
 
         for (GraphStatus round : Results.await(session.graphs(GraphFilter.ALL))) {

@@ -77,7 +77,7 @@ public class EventTimeTest extends StreamFixture {
         StreamHandle stream = runningSums(clicks(feed))
                 .start("s", sink, StreamOptions.DEFAULT.availableNow().withMaxOutOfOrderness(Duration.ofSeconds(5)));
         stream.await();
-        clock.sleep(Duration.ofDays(1));
+        cluster.advance(Duration.ofDays(1));
         feed.add(0, Click.at("a", 90, 10), Click.at("a", 10_000, 0));
         stream.resume();
         stream.await();

@@ -27,7 +27,7 @@ public class RestartTest extends StreamFixture {
     void aNightlyRunReadsWhatIsNewAndKeepsItsOpenWindows() {
         StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink, NIGHTLY);
         assertThat(stream.await().state()).isEqualTo(StreamStatus.State.PAUSED);
-        clock.sleep(DAY);
+        cluster.advance(DAY);
         feed.add(0, Click.at("a", 1, 2), Click.at("a", 1_000, 4));
         stream.resume();
 

@@ -111,7 +111,7 @@ public class RewindTest extends StreamFixture {
         StreamHandle stream = sums.start("few", Kept.fresh());
         Files.writeString(
                 directory.resolve("few/1.jsonl"), Click.at("a", 6_000, 40).json());
-        clock.sleep(Duration.ofSeconds(15));
+        cluster.advance(Duration.ofSeconds(15));
         assertThat(stream.status().late()).isEqualTo(1);
         Kept again = Kept.fresh();
 
@@ -133,14 +133,14 @@ public class RewindTest extends StreamFixture {
         assertThatThrownBy(() -> sums.rewind("sums", Instant.EPOCH, sink, OPTIONS))
                 .hasMessageContaining("nothing to rewind");
         StreamHandle stream = sums.start("sums", sink, StreamOptions.DEFAULT.every(Duration.ofMinutes(10)));
-        clock.sleep(Duration.ofMinutes(30));
+        cluster.advance(Duration.ofMinutes(30));
 
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(2_000), sink, OPTIONS))
                 .hasMessageContaining("its watermark has only reached 1970-01-01T00:16:");
         Files.delete(directory.resolve("clicks/1.jsonl"));
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(500), sink, OPTIONS))
                 .hasMessageContainingAll("is not rewound", "1.jsonl is gone");
-        clock.sleep(Duration.ofHours(25));
+        cluster.advance(Duration.ofHours(25));
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(500), sink, OPTIONS))
                 .hasMessageContaining("files with records up to 1970-01-01T00:16:");
 

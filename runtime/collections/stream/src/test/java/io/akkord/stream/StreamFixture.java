@@ -3,9 +3,10 @@ package io.akkord.stream;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
-import io.akkord.execution.inline.InlineFaults;
+import io.akkord.execution.inline.InlineCluster;
+import io.akkord.execution.inline.InlineCodecs;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.execution.inline.VirtualClock;
+import io.akkord.execution.loop.EventLoop;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
@@ -77,9 +78,13 @@ public abstract class StreamFixture {
 
     static final StreamOptions TO_THE_END = StreamOptions.DEFAULT.untilEnd();
 
-    final VirtualClock clock = new VirtualClock(Instant.parse("2020-01-01T00:00:00Z"));
+    final InlineCluster cluster = new InlineCluster(
+            EventLoop.inVirtualTime(Instant.parse("2020-01-01T00:00:00Z")),
+            getClass().getClassLoader(),
+            InlineCodecs.NONE,
+            false);
     boolean hasNewestVersion = true;
-    final Session session = new InlineSession(getClass().getClassLoader(), clock, new InlineFaults()) {
+    final Session session = new InlineSession(cluster) {
         @Override
         public boolean supports(ClusterFeature feature) {
             return hasNewestVersion;
@@ -116,8 +121,8 @@ public abstract class StreamFixture {
     }
 
     void pass(long seconds) {
-        clock.expeditePolls();
-        clock.sleep(Duration.ofSeconds(seconds));
+
+        cluster.advance(Duration.ofSeconds(seconds));
     }
 
     /** Gives the sum of each user's window of this many milliseconds. */

@@ -156,9 +156,4 @@ public abstract class ClientSession implements Session, RuntimeSession {
     public boolean supports(ClusterFeature feature) {
         return Results.await(gateway.version().supports(feature));
     }
-
-    @Override
-    public boolean await(CompletionStage<?> stage, Duration limit) {
-        return gateway.runtime().await(stage, limit, () -> {});
-    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.execution.loop;
 
+import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.time.Timers;
@@ -137,7 +138,11 @@ public final class LoopProcess extends Surroundings implements Timers {
 
     @Override
     public boolean await(CompletionStage<?> stage, Duration limit) throws InterruptedException {
-        return loop.await(stage, limit);
+        boolean isDone = loop.await(stage, limit);
+        if (!isDone && limit.compareTo(EventLoop.FOREVER) >= 0) {
+            throw new WaitTimeoutException("a task would wait forever, because nothing else in its session can run");
+        }
+        return isDone;
     }
 
     @Override

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Session;
-import io.akkord.execution.inline.InlineFaults;
+import io.akkord.execution.inline.InlineCluster;
+import io.akkord.execution.inline.InlineCodecs;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.execution.inline.VirtualClock;
+import io.akkord.execution.loop.EventLoop;
 import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -46,10 +47,11 @@ class RollingFilesTest {
     @TempDir
     Path directory;
 
-    private final Session session = new InlineSession(
+    private final Session session = new InlineSession(new InlineCluster(
+            EventLoop.inVirtualTime(Instant.parse("2020-01-01T00:00:00Z")),
             getClass().getClassLoader(),
-            new VirtualClock(Instant.parse("2020-01-01T00:00:00Z")),
-            new InlineFaults()) {};
+            InlineCodecs.NONE,
+            false));
     private State state = new State("", Optional.empty(), Optional.empty());
 
     @AfterEach

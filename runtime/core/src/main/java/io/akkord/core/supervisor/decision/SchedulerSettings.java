@@ -93,4 +93,18 @@ public record SchedulerSettings(
     public long guessMicros() {
         return Math.max(1, horizonMicros / 4);
     }
+
+    public SchedulerSettings withDeploys(DeployPolicy policy) {
+        return new SchedulerSettings(
+                window,
+                horizonMicros,
+                adoptionGraceNanos,
+                unsatisfiableNanos,
+                ageingMicros,
+                bytesPerSecond,
+                rootMemoryPercent,
+                storeBytesPerSecond,
+                executingDeaths,
+                policy);
+    }
 }

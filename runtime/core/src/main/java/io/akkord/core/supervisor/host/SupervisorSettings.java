@@ -20,4 +20,17 @@ public record SupervisorSettings(
         CompactionRule compaction,
         Duration clientLease,
         IdleSupervisorRetention retention,
-        Users users) {}
+        Users users) {
+    /** Returns the defaults of a node that has no transfer server. */
+    public static SupervisorSettings usual(String node, SchedulerSettings scheduling) {
+        return new SupervisorSettings(
+                node,
+                node,
+                0,
+                scheduling,
+                new CompactionRule(100_000),
+                Duration.ofMinutes(5),
+                new IdleSupervisorRetention(Duration.ofMinutes(1)),
+                Users.NOBODY);
+    }
+}

@@ -3,6 +3,7 @@ package io.akkord.execution.inline.worker;
 import io.akkord.api.Limit;
 import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
@@ -67,7 +68,7 @@ public final class InlineWorker extends Worker implements AutoCloseable {
         void begins(TaskRow row, OperationSpec operation) throws Throwable;
 
         /** Runs in the task's fiber after the operation, unless that was unwound. It may wait or kill the process. */
-        void ends(TaskRow row, OperationSpec operation, @Nullable Throwable failure);
+        void ends(TaskRow row, OperationSpec operation, @Nullable Throwable failure) throws RescheduleException;
 
         /** Waits until the graph has committed the events that its tasks have run ahead of. */
         default void awaitCommit(String graph) {}

@@ -1,5 +1,6 @@
 package io.akkord.execution.inline.worker;
 
+import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.task.TaskBody;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ record ObservedBody(TaskBody body, InlineWorker worker, TaskFiber fiber, Operati
         return value;
     }
 
-    private void end(@Nullable Throwable failure) {
+    private void end(@Nullable Throwable failure) throws RescheduleException {
         worker.process.requireAlive();
         if (!fiber.isUnwound()) {
             worker.host.ends(fiber.row(), operation, failure);
