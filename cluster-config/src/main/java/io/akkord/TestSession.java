@@ -41,14 +41,19 @@ public final class TestSession extends InlineSession {
     private final InlineCluster cluster;
     private final NamedInstances instances;
 
+    /** Other clients may repeat a registration, since they may run the same program. */
+    private final boolean isOwner;
+
     private TestSession(InlineCluster cluster, NamedInstances instances) {
         super(cluster);
+        this.isOwner = true;
         this.cluster = cluster;
         this.instances = instances;
     }
 
     TestSession(InlineCluster cluster, LoopProcess process, NamedInstances instances) {
         super(cluster, process);
+        this.isOwner = false;
         this.cluster = cluster;
         this.instances = instances;
     }
@@ -127,7 +132,9 @@ public final class TestSession extends InlineSession {
      * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
     public TestSession withInstance(String name, Object instance) {
-        instances.add(name, instance);
+        if (isOwner || !name.equals(instances.nameOf(instance))) {
+            instances.add(name, instance);
+        }
         return this;
     }
 

@@ -49,14 +49,6 @@ public final class ActorTimers<M> implements Timers {
         return scheduled;
     }
 
-    /** Akka refuses very long delays, so a distant time is left to the caller's periodic check. */
-    @Override
-    public Timer at(long wallMillis, Runnable action) {
-        return wallMillis > wallMillis() + Duration.ofDays(1).toMillis()
-                ? Timer.NONE
-                : Timers.super.at(wallMillis, action);
-    }
-
     /** The flag covers a message that the actor has already put into its backlog. */
     private final class Scheduled implements Runnable, Timer {
         private final Runnable action;

@@ -42,6 +42,17 @@ public abstract class Surroundings {
     /** Called after a write has happened. An exception means that its answer is lost. */
     protected abstract void afterWrite(String resource, String action) throws IOException;
 
+    /** Called before a method makes a call through its session. An error looks as if the method's own code had thrown it. */
+    protected void beforeCall() {}
+
+    /** Announces a call that the current method is about to make through its session. */
+    public static void call() {
+        Surroundings bound = BOUND.get();
+        if (bound != null) {
+            bound.beforeCall();
+        }
+    }
+
     /** Sleeps by the clock of the current thread's session. */
     public static void sleep(Duration time) throws InterruptedException {
         Surroundings bound = BOUND.get();

@@ -182,4 +182,9 @@ public record OperationSpec(
             }
         };
     }
+
+    /** Whether this is an operation of Akkord's own libraries, whose class files are not checked for changes. */
+    public boolean belongsToLibrary() {
+        return fingerprint == 0 && className.startsWith("io.akkord.");
+    }
 }

@@ -76,7 +76,7 @@ public final class RunAhead {
     private boolean usesLibrary() {
         for (; !usesLibrary && operationsSeen < state.graph().operationCount(); operationsSeen++) {
             OperationSpec operation = state.graph().operationAt(operationsSeen);
-            usesLibrary = operation.fingerprint() == 0 && operation.className().startsWith("io.akkord.");
+            usesLibrary = operation.belongsToLibrary();
         }
         return usesLibrary;
     }

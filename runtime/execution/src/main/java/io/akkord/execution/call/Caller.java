@@ -10,6 +10,7 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ClusterVersion;
@@ -156,6 +157,7 @@ final class Caller {
 
     private Call call(String output, Task<?> wanted) {
         requireRunning();
+        Surroundings.call();
         GraphSegment segment = compile(output, wanted);
         byte[] tasks = SegmentCodec.encode(segment);
         if (tasks.length > Growth.MOST_BYTES) {

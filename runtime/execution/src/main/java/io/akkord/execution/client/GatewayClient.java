@@ -1,6 +1,7 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.ClientReply;
@@ -114,6 +115,9 @@ public abstract class GatewayClient implements AutoCloseable {
                 .sorted(Comparator.comparingLong(question -> question.order))
                 .toList();
     }
+
+    /** The user gets a handle that refers to this very object. */
+    protected void handedOut(GraphId graph) {}
 
     ClientRuntime runtime() {
         return runtime;

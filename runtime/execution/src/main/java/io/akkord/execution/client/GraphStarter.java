@@ -161,6 +161,7 @@ final class GraphStarter {
     }
 
     private <T> GraphHandle<T> accepted(Submitted<T> submitted) {
+        gateway.handedOut(submitted.graph().id());
         gateway.finish(submitted.accepted());
         return submitted.graph();
     }
@@ -281,6 +282,7 @@ final class GraphStarter {
 
     OpenGraph open(GraphOptions options) {
         GraphId id = asked(names.of(options, "open-"));
+        gateway.handedOut(id);
         GraphCompiler compiler = new GraphCompiler(
                 encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
         return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, names.life(id), options);

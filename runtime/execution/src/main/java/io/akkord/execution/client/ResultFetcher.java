@@ -109,7 +109,7 @@ public final class ResultFetcher {
                     failed.node(),
                     failed.attempt(),
                     failed.inputs(),
-                    Failures.toThrowable(failed.failure(), codec)));
+                    transfer.original(id, failed).orElseGet(() -> Failures.toThrowable(failed.failure(), codec))));
         }
         return CompletableFuture.failedFuture(exception(reply));
     }

@@ -14,7 +14,6 @@ import io.akkord.core.coordination.Precedence;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.coordination.Request.Phase;
-import io.akkord.core.time.Timers;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
@@ -80,25 +79,6 @@ public final class CoordinationClient {
     public Permit permit(List<Limit> limits, Precedence precedence, Runnable news) {
         listener = news;
         return new TicketPermit(this, ask(Ask.permit(limits, precedence)));
-    }
-
-    /** Waits for the places of one try, which has begun then. */
-    public Permit awaitPermit(List<Limit> limits, int priority) throws InterruptedException {
-        Permit permit = new TicketPermit(this, ask(Ask.permit(limits, new Precedence(priority, 0))));
-        try {
-            while (!permit.isHeld()) {
-                scheduler.locked(this::requireService);
-                if (!await(permit::isHeld, scheduler::awaitArbiter)) {
-                    throw new InterruptedException();
-                }
-            }
-            permit.begin();
-            return permit;
-        } finally {
-            if (!permit.isInUse()) {
-                permit.leave();
-            }
-        }
     }
 
     private Ticket ask(Ask ask) {
@@ -304,10 +284,6 @@ public final class CoordinationClient {
             beating = true;
             scheduler.after(BEAT, this::beat);
         }
-    }
-
-    Timers.Timer after(Duration pause, Runnable action) {
-        return scheduler.after(pause, action);
     }
 
     private void beat() {

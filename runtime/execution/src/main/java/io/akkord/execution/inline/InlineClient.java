@@ -1,5 +1,6 @@
 package io.akkord.execution.inline;
 
+import io.akkord.api.GraphId;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
@@ -129,5 +130,18 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
                                 "the result of task " + place.task() + " of graph " + place.graph() + " cannot be read",
                                 null)),
                 process::execute);
+    }
+
+    @Override
+    public Optional<Throwable> original(GraphId graph, ClientReply.ResultFailed failed) {
+        return cluster.exceptions.find(graph, failed);
+    }
+
+    /** With a seed, what is pruned must not depend on the garbage collector. */
+    @Override
+    protected void handedOut(GraphId graph) {
+        if (!cluster.isConcurrent()) {
+            cluster.handles.add(graph);
+        }
     }
 }

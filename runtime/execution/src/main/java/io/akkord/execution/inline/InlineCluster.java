@@ -41,6 +41,8 @@ public final class InlineCluster implements AutoCloseable {
     final MemoryJournal journal;
     final InlineNetwork network;
     final UnfinishedGraphs unfinished = new UnfinishedGraphs();
+    final HandlesInUse handles = new HandlesInUse();
+    final ThrownExceptions exceptions = new ThrownExceptions();
 
     /** The thread that has last given work to each running graph. */
     final Map<String, Thread> callers = new ConcurrentHashMap<>();

@@ -41,6 +41,7 @@ final class InlineCoordinator {
         this.directory = new InlineDirectory(
                 process, cluster.network, () -> supervisors.values().forEach(InlineSupervisor::rosterChanged));
         this.catalogue = new InlineCatalogue(process, cluster.journal, this::tell);
+        catalogue.spare(cluster.handles::contains);
         cluster.unfinished.forgetTransient();
         process.awaitAlarmsOnlyIf(cluster.unfinished::hasTimer);
     }

@@ -2,6 +2,9 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.Coordination;
 import io.akkord.api.CurrentSession;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -13,6 +16,7 @@ import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -74,6 +78,17 @@ public class InlineSession extends ClientSession {
         return role != Role.TASK
                 && CurrentSession.isBound()
                 && client.cluster.loop.currentFiber().isPresent();
+    }
+
+    /** Unlike a cluster's, this method throws at once for an unknown graph, unless another client could still submit it. */
+    @Override
+    public GraphHandle<Map<String, Object>> attach(GraphId id) {
+        GraphHandle<Map<String, Object>> graph = super.attach(id);
+        if (role == Role.OWNER && !client.cluster.isConcurrent()) {
+            Results.await(graph.status());
+            client.handedOut(id);
+        }
+        return graph;
     }
 
     @Override

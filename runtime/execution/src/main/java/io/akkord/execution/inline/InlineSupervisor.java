@@ -88,6 +88,9 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
 
     @Override
     public boolean intercepts(GraphCommand command) {
+        if (command instanceof SupervisorMessage.Expire) {
+            return id.isTransient() && state.isEnded() && cluster.handles.contains(id.value());
+        }
         if (command instanceof GraphCommand.PruneGraph prune && (state.isEnded() || !state.isBegun())) {
             prune(prune);
             return true;

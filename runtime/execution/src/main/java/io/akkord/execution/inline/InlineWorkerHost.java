@@ -63,8 +63,11 @@ final class InlineWorkerHost implements InlineWorker.Host {
     @Override
     public void ends(TaskRow row, OperationSpec operation, @Nullable Throwable failure) throws RescheduleException {
         cluster.listener().ends(new ClusterListener.Attempt(process, row, operation), failure);
-        if (cluster.lostCompletions().isLost(row, operation, () -> cluster.keyOf(row))) {
+        if (!row.isGone() && cluster.lostCompletions().isLost(row, operation, () -> cluster.keyOf(row))) {
             throw new RescheduleException(0);
+        }
+        if (failure != null && !cluster.isConcurrent() && !row.isGone() && !(failure instanceof RescheduleException)) {
+            cluster.exceptions.add(row.graphId(), cluster.keyOf(row), failure);
         }
     }
 

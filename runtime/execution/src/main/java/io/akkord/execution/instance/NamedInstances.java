@@ -40,6 +40,11 @@ public final class NamedInstances implements ProgramInstances {
         byName = Map.copyOf(more);
     }
 
+    /** Forgets all instances, as a program does when it restarts. */
+    public synchronized void clear() {
+        byName = Map.of();
+    }
+
     /** A copy that has one more instance. */
     public NamedInstances with(String name, Object instance) {
         NamedInstances copy = new NamedInstances();

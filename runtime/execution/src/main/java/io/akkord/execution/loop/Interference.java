@@ -11,4 +11,7 @@ public interface Interference {
 
     /** Called after a write has happened. An exception means that its answer is lost. */
     default void afterWrite(LoopProcess process, String resource, String action) throws IOException {}
+
+    /** Called in a method's fiber before it makes a call through its session. */
+    default void beforeCall() {}
 }

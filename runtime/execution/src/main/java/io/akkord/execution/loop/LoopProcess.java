@@ -157,4 +157,9 @@ public final class LoopProcess extends Surroundings implements Timers {
         loop.interference().afterWrite(this, resource, action);
         requireAlive();
     }
+
+    @Override
+    protected void beforeCall() {
+        loop.interference().beforeCall();
+    }
 }

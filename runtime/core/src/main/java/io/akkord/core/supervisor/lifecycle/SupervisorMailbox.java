@@ -78,7 +78,9 @@ public final class SupervisorMailbox implements Recipient<GraphCommand>, Timers 
 
     private void handle(Supervisor live, GraphCommand command) {
         if (command instanceof SupervisorMessage.Expire) {
-            stop();
+            if (!owner.intercepts(command)) {
+                stop();
+            }
             return;
         }
         Optional<Decision> required = live.commitRequiredBy(command);

@@ -18,12 +18,15 @@ import io.akkord.execution.loop.LoopProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Hosts the {@link Catalogue} and the arbiter of an inline coordinator, and serves the gateway's commands for them. */
@@ -40,6 +43,10 @@ public final class InlineCatalogue {
     private final CatalogueRequests requests;
     private @Nullable InlineArbiter arbiter;
     private int endsSincePruning;
+    private Predicate<String> isInUse = graph -> false;
+
+    /** The expired graphs that were in use when they were to be pruned. */
+    private final Set<String> spared = new LinkedHashSet<>();
 
     /** The coordinator's next event loads the index and wakes the unfinished graphs. */
     public InlineCatalogue(
@@ -51,6 +58,11 @@ public final class InlineCatalogue {
         this.catalogue = new Catalogue(state, journal.retention(), coordinator, new Host());
         this.requests = new CatalogueRequests(address, supervisors, this::ask);
         coordinator.execute(this::start);
+    }
+
+    /** Postpones the pruning of graphs for as long as they match. */
+    public void spare(Predicate<String> inUse) {
+        isInUse = inUse;
     }
 
     private void start() {
@@ -76,12 +88,19 @@ public final class InlineCatalogue {
 
     private void receive(CatalogueCommand command) {
         catalogue.handle(command);
+        if (command instanceof CatalogueCommand.GraphGone gone) {
+            spared.remove(gone.graph());
+        }
         // Pruning looks at all ended graphs, so it becomes rarer if many of them have to stay.
         if (command instanceof CatalogueCommand.LeaveGraph
                 && ++endsSincePruning
                         >= Math.max(ENDS_BETWEEN_PRUNINGS, state.closed().size() / 8)) {
             endsSincePruning = 0;
             catalogue.pruneAll();
+            for (String graph : spared.stream().filter(isInUse.negate()).toList()) {
+                spared.remove(graph);
+                supervisors.accept(graph, new GraphCommand.PruneGraph(address));
+            }
         }
     }
 
@@ -138,6 +157,9 @@ public final class InlineCatalogue {
         @Override
         public void tell(String graph, GraphCommand command) {
             if (command instanceof GraphCommand.PruneGraph && StandingGraphs.isScattered(graph)) {
+                address.tell(new CatalogueCommand.GraphStays(graph));
+            } else if (command instanceof GraphCommand.PruneGraph && isInUse.test(graph)) {
+                spared.add(graph);
                 address.tell(new CatalogueCommand.GraphStays(graph));
             } else {
                 supervisors.accept(graph, command);

@@ -1,0 +1,122 @@
+package io.akkord.execution.sweep;
+
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.message.Completions;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.inline.ClusterListener;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Checks in one run that recorded outcomes never change, and that no effect gets two tokens. */
+final class Promises {
+    /** An effect without its token. Effects with the same operation and literals are counted together. */
+    private record Effect(String graph, String name, int arguments) {}
+
+    /** What the journal has of one graph. */
+    private static final class Recorded {
+        final Map<Integer, Integer> impureResults = new HashMap<>();
+        GraphStatus.@Nullable State outcome;
+    }
+
+    private final Consumer<String> broken;
+    private final Map<String, Recorded> graphs = new HashMap<>();
+    private final Map<Effect, Set<EffectToken>> tokens = new LinkedHashMap<>();
+
+    /** The failures, timeouts and timers, after each of which a program may repeat an effect on purpose. */
+    private int reasonsToRepeat;
+
+    Promises(Consumer<String> broken) {
+        this.broken = broken;
+    }
+
+    void begins(ClusterListener.Attempt attempt, String name) {
+        TaskRow row = attempt.row();
+        if (!row.isGone() && recorded(row.graphId()).impureResults.containsKey(row.task())) {
+            broken.accept(name + " ran again after its result had been recorded");
+        }
+        if (row.options().effect() && !attempt.operation().belongsToLibrary()) {
+            int arguments = 31 * Arrays.hashCode(row.literals())
+                    + Arrays.hashCode(attempt.operation().captured());
+            tokens.computeIfAbsent(new Effect(row.graphId(), name, arguments), effect -> new LinkedHashSet<>())
+                    .add(row.effectToken());
+        }
+    }
+
+    private Recorded recorded(String graph) {
+        return graphs.computeIfAbsent(graph, any -> new Recorded());
+    }
+
+    void committed(ClusterListener.Commit commit) {
+        for (GraphEvent event : commit.events()) {
+            if (event instanceof GraphEvent.GraphSubmitted
+                    && graphs.remove(commit.graph().value()) != null) {
+                // The program has deleted the graph, and uses its name again.
+                reasonsToRepeat++;
+            }
+            if (event instanceof GraphEvent.TaskFailed
+                    || event instanceof GraphEvent.TaskCancelled
+                    || event instanceof GraphEvent.TimersSet
+                    || event instanceof GraphEvent.SignalTaken) {
+                reasonsToRepeat++;
+            }
+            check(commit, event);
+        }
+    }
+
+    private void check(ClusterListener.Commit commit, GraphEvent event) {
+        String graph = commit.graph().value();
+        if (event instanceof GraphEvent.TasksCompleted completed) {
+            check(commit, completed.completions());
+        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
+            check(commit, again.completions());
+        } else if (event instanceof GraphEvent.TaskFailed failed
+                && recorded(graph).impureResults.containsKey(failed.task())) {
+            broken.accept("the recorded success of " + Wording.task(commit.state(), failed.task())
+                    + " became a failure: " + failed.failure().message());
+        } else if (event instanceof GraphEvent.GraphResumed) {
+            recorded(graph).outcome = null;
+        } else if (event instanceof GraphEvent.GraphCompleted end) {
+            GraphStatus.State before = recorded(graph).outcome;
+            if (before != null && before != end.outcome()) {
+                broken.accept("graph " + graph + " ended as " + before + " and then as " + end.outcome());
+            }
+            recorded(graph).outcome = end.outcome();
+        }
+    }
+
+    private void check(ClusterListener.Commit commit, Completions completions) {
+        for (int row = 0; row < completions.count(); row++) {
+            int task = completions.tasks()[row];
+            if (commit.state().graph().options(task).impure()) {
+                Integer before = recorded(commit.graph().value())
+                        .impureResults
+                        .put(task, completions.digests()[row]);
+                if (before != null && before != completions.digests()[row]) {
+                    broken.accept("the recorded result of " + Wording.task(commit.state(), task) + " has changed");
+                }
+            }
+        }
+    }
+
+    /** A program may ask for equal effects several times, so the undisturbed run says how many tokens each may have. */
+    void compareTokens(Promises undisturbed) {
+        if (reasonsToRepeat > undisturbed.reasonsToRepeat) {
+            return;
+        }
+        tokens.forEach((effect, used) -> {
+            int expected = undisturbed.tokens.getOrDefault(effect, used).size();
+            if (used.size() > expected) {
+                broken.accept(
+                        effect.name() + " ran with " + used.size() + " tokens instead of " + expected + ": " + used);
+            }
+        });
+    }
+}

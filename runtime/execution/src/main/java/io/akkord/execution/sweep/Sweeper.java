@@ -1,0 +1,127 @@
+package io.akkord.execution.sweep;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.Disturbance;
+import io.akkord.api.SweepReport;
+import io.akkord.execution.inline.InlineCluster;
+import io.akkord.execution.inline.InlineCodecs;
+import io.akkord.execution.loop.EventLoop;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
+/** Chooses the runs of one sweep, and collects their results. */
+public final class Sweeper {
+    /** One run in this many has a second disturbance. */
+    private static final int RUNS_FOR_A_PAIR = 5;
+
+    private final Supplier<Subject> subjects;
+    private final InlineCodecs codecs;
+    private final int workers;
+    private final List<SweepReport.Violation> violations = new ArrayList<>();
+    private final CRC32C trace = new CRC32C();
+    private int runs;
+
+    public Sweeper(Supplier<Subject> subjects, InlineCodecs codecs, int workers) {
+        this.subjects = subjects;
+        this.codecs = codecs;
+        this.workers = workers;
+    }
+
+    /** Tries each disturbance at each point, and then some pairs. If that needs too many runs, it takes a sample. */
+    public SweepReport sweep(long seed, Set<Disturbance> disturbances, int mostRuns) {
+        SweepCase plain = new SweepCase(seed, List.of());
+        SweepRun.Result first = run(plain, Optional.empty());
+        if (first.violation().isPresent()) {
+            return report(first);
+        }
+        Random random = new Random(seed);
+        List<SweepCase.Injection> all = injections(first.points(), 0, disturbances);
+        List<SweepCase.Injection> singles = all.size() < mostRuns
+                ? all
+                : sample(all, first.points(), mostRuns - 1 - mostRuns / RUNS_FOR_A_PAIR, random);
+        List<SweepCase> pairs = new ArrayList<>();
+        for (SweepCase.Injection single : singles) {
+            SweepRun.Result result = run(plain.and(single), Optional.of(first));
+            List<SweepCase.Injection> later = injections(result.points(), single.point(), disturbances);
+            if (result.violation().isEmpty() && !later.isEmpty()) {
+                pairs.add(plain.and(single).and(later.get(random.nextInt(later.size()))));
+            }
+        }
+        Collections.shuffle(pairs, random);
+        pairs.stream().limit(mostRuns - runs).forEach(pair -> run(pair, Optional.of(first)));
+        return report(first);
+    }
+
+    /** Repeats one run. The undisturbed run, with which it is compared, comes later, so that breakpoints are first hit in this one. */
+    public SweepReport repeat(SweepCase which) {
+        SweepRun.Result alone = run(which, Optional.empty());
+        if (alone.violation().isPresent()) {
+            return report(alone);
+        }
+        SweepRun.Result first = run(new SweepCase(which.seed(), List.of()), Optional.empty());
+        run(which, Optional.of(first));
+        return report(first);
+    }
+
+    private static List<SweepCase.Injection> injections(List<Point> points, int after, Set<Disturbance> disturbances) {
+        return IntStream.range(after, points.size())
+                .boxed()
+                .flatMap(index -> disturbances.stream()
+                        .filter(points.get(index)::admits)
+                        .map(each -> new SweepCase.Injection(each, index + 1)))
+                .toList();
+    }
+
+    /** Takes turns among the different situations, so that one commit is not crowded out by a thousand equal tasks. */
+    private static List<SweepCase.Injection> sample(
+            List<SweepCase.Injection> all, List<Point> points, int count, Random random) {
+        List<SweepCase.Injection> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled, random);
+        List<String> kinds = points.stream()
+                .map(point -> point.when().replaceAll("\\d+", ""))
+                .toList();
+        Map<String, Integer> seen = new HashMap<>();
+        Map<SweepCase.Injection, Integer> turns = new HashMap<>();
+        shuffled.forEach(
+                each -> turns.put(each, seen.merge(each.disturbance() + kinds.get(each.point() - 1), 1, Integer::sum)));
+        return shuffled.stream()
+                .sorted(Comparator.comparingInt(each -> turns.getOrDefault(each, 0)))
+                .limit(count)
+                .sorted(Comparator.comparingInt(SweepCase.Injection::point))
+                .toList();
+    }
+
+    private SweepRun.Result run(SweepCase which, Optional<SweepRun.Result> undisturbed) {
+        runs++;
+        try (Subject subject = subjects.get();
+                InlineCluster cluster = new InlineCluster(
+                        EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), subject.loader(), codecs, true)) {
+            cluster.useWorkers(workers);
+            cluster.useSeed(which.seed());
+            SweepRun.Result result = new SweepRun(which, subject, cluster, undisturbed).run();
+            result.points()
+                    .forEach(point -> trace.update((point.node() + point.when()).getBytes(StandardCharsets.UTF_8)));
+            result.violation().ifPresent(violations::add);
+            return result;
+        } catch (RuntimeException e) {
+            throw new AkkordException("the sweep has stopped in the run \"" + which + "\": " + e, e);
+        }
+    }
+
+    private SweepReport report(SweepRun.Result first) {
+        return new SweepReport(
+                first.points().size(), runs, violations, HexFormat.of().toHexDigits((int) trace.getValue()));
+    }
+}
