@@ -101,7 +101,6 @@
                 <exclude>io/akkord/actors/guard/**</exclude>
                 <exclude>io/akkord/actors/errand/**</exclude>
                 <exclude>io/akkord/actors/inline/**</exclude>
-                <exclude>io/akkord/actors/link/**</exclude>
                 <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
                 <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
                 <exclude>io/akkord/actors/membership/Lea*</exclude>

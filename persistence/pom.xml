@@ -132,34 +132,21 @@
               <excludes>
                 <exclude>io/akkord/persistence/audit/**</exclude>
                 <exclude>io/akkord/persistence/catalogue/**</exclude>
-                <exclude>%regex[io/akkord/persistence/checkpoint/(?!StoreMarker|StoreAwayException|CheckpointException).*]</exclude>
-                <exclude>io/akkord/persistence/compat/**</exclude>
                 <exclude>io/akkord/persistence/ledger/**</exclude>
                 <exclude>io/akkord/persistence/leveldb/**</exclude>
                 <exclude>io/akkord/persistence/manage/**</exclude>
                 <exclude>io/akkord/persistence/replay/**</exclude>
                 <exclude>io/akkord/persistence/verify/**</exclude>
-                <exclude>io/akkord/persistence/schema/*V1*</exclude>
-                <exclude>io/akkord/persistence/schema/Graph*</exclude>
-                <exclude>io/akkord/persistence/schema/Catalogue*</exclude>
                 <exclude>%regex[io/akkord/persistence/postgres/(?!PostgresAccess|PostgresProblems).*]</exclude>
-                <exclude>io/akkord/persistence/schema/Coordination*</exclude>
-                <exclude>io/akkord/persistence/schema/Columns*</exclude>
-                <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
                 <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
                 <exclude>io/akkord/persistence/chain/Chained*</exclude>
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
                 <exclude>io/akkord/persistence/chain/Chain.class</exclude>
                 <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
-                <exclude>io/akkord/persistence/schema/cbor/**</exclude>
-                <exclude>io/akkord/persistence/schema/RecordFields*</exclude>
                 <exclude>io/akkord/persistence/store/Series*</exclude>
                 <exclude>io/akkord/persistence/store/Tombstone*</exclude>
                 <exclude>io/akkord/persistence/store/GraphIndex*</exclude>
-                <exclude>io/akkord/persistence/schema/EventSchema*</exclude>
-                <exclude>io/akkord/persistence/schema/OpeningTypes*</exclude>
-                <exclude>io/akkord/persistence/schema/SchemaException*</exclude>
                 <exclude>io/akkord/persistence/store/GraphHistories*</exclude>
                 <exclude>io/akkord/persistence/store/HistoryPage*</exclude>
                 <exclude>io/akkord/persistence/store/IndexUnusableException*</exclude>

@@ -25,14 +25,6 @@
       <exclusions>
         <exclusion>
           <groupId>io.akkord</groupId>
-          <artifactId>akkord-core</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.akkord</groupId>
-          <artifactId>akkord-execution</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.akkord</groupId>
           <artifactId>akkord-persistence</artifactId>
         </exclusion>
         <exclusion>
@@ -58,30 +50,6 @@
       </exclusions>
     </dependency>
     <!-- Other artifacts to Maven than the whole modules: a program that has akkord too gets those as well. -->
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-core</artifactId>
-      <version>${project.version}</version>
-      <classifier>client</classifier>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-execution</artifactId>
-      <version>${project.version}</version>
-      <classifier>client</classifier>
-      <exclusions>
-        <exclusion>
-          <groupId>io.akkord</groupId>
-          <artifactId>akkord-core</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-persistence</artifactId>

@@ -141,7 +141,7 @@ class GatewayTest {
         gateway.tell(new GatewayCommand.AskToLeave("host:1", ActorRecipient.of(client.ref())));
         DirectoryCommand.AskToLeave asked = directory.expectMessageClass(DirectoryCommand.AskToLeave.class, PATIENCE);
         assertThat(asked.node()).isEqualTo("host:1");
-        assertThat(asked.replyTo()).isEqualTo(client.ref());
+        assertThat(asked.replyTo()).isEqualTo(ActorRecipient.of(client.ref()));
     }
 
     @Test

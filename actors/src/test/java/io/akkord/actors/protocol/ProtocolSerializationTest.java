@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.SupervisorMessage;
 import io.akkord.core.access.Pass;
@@ -18,6 +19,9 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,6 +74,11 @@ class ProtocolSerializationTest {
         return Serializers.manifestFor(serialization.findSerializerFor(message), message);
     }
 
+    private static String releasedName(Class<?> type) {
+        return "io.akkord.actors.protocol"
+                + type.getName().substring(type.getPackageName().length());
+    }
+
     /** As a message that comes in from outside. */
     private static Object read(byte[] bytes, String manifest) {
         return serialization.deserialize(bytes, IDENTIFIER, manifest).get();
@@ -120,15 +129,8 @@ class ProtocolSerializationTest {
 
     @Test
     void everyInterfaceOfTheProtocolIsBoundToOurSerializer() throws Exception {
-        Path classes =
-                Path.of(GraphCommand.class.getResource("GraphCommand.class").toURI());
-        List<String> found;
-        try (Stream<Path> files = Files.list(classes.getParent())) {
-            found = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".class") && !name.contains("$") && !name.contains("-"))
-                    .map(name -> GraphCommand.class.getPackageName() + "." + name.replace(".class", ""))
-                    .toList();
-        }
+        List<String> found = new ArrayList<>(protocolsBeside(GraphCommand.class));
+        found.addAll(protocolsBeside(AdminCommand.class));
         List<String> bound =
                 kit
                         .system()
@@ -144,6 +146,26 @@ class ProtocolSerializationTest {
                         .toList();
         assertThat(bound).containsExactlyInAnyOrderElementsOf(found);
         assertThat(RemoteMessages.PROTOCOLS.stream().map(Class::getName)).containsExactlyInAnyOrderElementsOf(found);
+    }
+
+    /** Returns the top-level sealed interfaces of a package, which is in a directory or in a jar. */
+    private static List<String> protocolsBeside(Class<?> member) throws Exception {
+        Path source = Path.of(
+                member.getProtectionDomain().getCodeSource().getLocation().toURI());
+        String folder = member.getPackageName().replace('.', '/');
+        List<String> found = new ArrayList<>();
+        try (FileSystem jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
+                DirectoryStream<Path> files = Files.newDirectoryStream(
+                        jar == null ? source.resolve(folder) : jar.getPath(folder), "[A-Z]*.class")) {
+            for (Path file : files) {
+                String name = member.getPackageName() + "."
+                        + file.getFileName().toString().replace(".class", "");
+                if (!name.contains("$") && Class.forName(name).isSealed()) {
+                    found.add(name);
+                }
+            }
+        }
+        return found;
     }
 
     @Test
@@ -171,7 +193,7 @@ class ProtocolSerializationTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("bytesThatAreNoRecord")
     void whatIsCompressedOrNoRecordIsRefusedUnread(byte[] bytes) {
-        assertThatThrownBy(() -> read(bytes, LeaseReply.Alive.class.getName()))
+        assertThatThrownBy(() -> read(bytes, releasedName(LeaseReply.Alive.class)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("compressed");
     }
@@ -179,8 +201,8 @@ class ProtocolSerializationTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("nests")
     void deepNestsAreRefused(byte[] nest) {
-        for (Class<?> type : List.of(GraphCommand.SubmitPart.class, GatewayCommand.ToGraph.class, GraphCommand.class)) {
-            assertThatThrownBy(() -> read(nest, type.getName())).isInstanceOf(Exception.class);
+        for (Class<?> type : List.of(GraphCommand.SubmitPart.class, GatewayCommand.ToGraph.class)) {
+            assertThatThrownBy(() -> read(nest, releasedName(type))).hasMessageStartingWith("malformed");
         }
     }
 
@@ -218,10 +240,15 @@ class ProtocolSerializationTest {
                 "javax.swing.JFrame",
                 "io.akkord.actors.supervisor.SupervisorMessage$Expire",
                 "io.akkord.actors.protocol.Nothing",
-                "io.akkord.core.protocol.GraphCommand$Local",
-                "io.akkord.core.protocol.GraphCommand[]",
+                "io.akkord.actors.protocol.GraphCommand",
+                "io.akkord.actors.protocol.GraphCommand$Local",
+                "io.akkord.actors.protocol.GraphCommand[]",
+                "io.akkord.actors.protocol.CodePart",
+                "io.akkord.core.protocol.LeaseReply$Leave",
                 "")) {
-            assertThatThrownBy(() -> read(bytes, manifest)).as(manifest).isInstanceOf(Exception.class);
+            assertThatThrownBy(() -> read(bytes, manifest))
+                    .as(manifest)
+                    .hasMessageContaining("its class is " + manifest);
         }
     }
 
@@ -231,21 +258,21 @@ class ProtocolSerializationTest {
         String text = new String(good, StandardCharsets.ISO_8859_1);
         String bad = text.replace("iGetResult", "iGetNothin");
         assertThat(bad).isNotEqualTo(text);
-        assertThatThrownBy(
-                        () -> read(bad.getBytes(StandardCharsets.ISO_8859_1), GatewayCommand.ToGraph.class.getName()))
-                .isInstanceOf(Exception.class);
+        assertThatThrownBy(() ->
+                        read(bad.getBytes(StandardCharsets.ISO_8859_1), releasedName(GatewayCommand.ToGraph.class)))
+                .hasMessageContaining("GetNothin");
     }
 
     @SuppressWarnings("unchecked")
     private static Recipient<ClientReply> client() {
-        return (Recipient<ClientReply>) ref("client");
+        return ActorRecipient.of((ActorRef<ClientReply>) ref("client"));
     }
 
     @Test
     void whatIsTooLargeIsRefusedUnread() {
         byte[] large = new byte[1024 * 1024 + 1];
         large[0] = (byte) 0xbf;
-        assertThatThrownBy(() -> read(large, GraphCommand.SubmitPart.class.getName()))
+        assertThatThrownBy(() -> read(large, releasedName(GraphCommand.SubmitPart.class)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("limit");
     }
@@ -259,7 +286,7 @@ class ProtocolSerializationTest {
         String whole = "\u00bf\u006bcoordinator\u0061x\u006cregistration\u0001\u00ff";
         assertThat(registered(whole)).isEqualTo(new LeaseReply.Registered("x", 1));
         for (String bytes : List.of(missing, unknown, nothing, whole + whole)) {
-            assertThatThrownBy(() -> registered(bytes)).as(bytes).isInstanceOf(Exception.class);
+            assertThatThrownBy(() -> registered(bytes)).as(bytes).hasMessageStartingWith("malformed Registered");
         }
     }
 
@@ -271,11 +298,11 @@ class ProtocolSerializationTest {
 
     private static Object listing(String entry) {
         String bytes = "\u00bf\u0064open\u0081" + entry + "\u0066closed\u0080\u00ff";
-        return read(bytes.getBytes(StandardCharsets.ISO_8859_1), CatalogueReply.Listing.class.getName());
+        return read(bytes.getBytes(StandardCharsets.ISO_8859_1), releasedName(CatalogueReply.Listing.class));
     }
 
     private static Object registered(String latin) {
-        return read(latin.getBytes(StandardCharsets.ISO_8859_1), LeaseReply.Registered.class.getName());
+        return read(latin.getBytes(StandardCharsets.ISO_8859_1), releasedName(LeaseReply.Registered.class));
     }
 
     @Test

@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRefResolver;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
+import akka.serialization.Serializers;
 import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.link.LinkMessages;
 import io.akkord.core.message.ToPeer;
@@ -61,6 +62,7 @@ class ReleasedTest {
                     SerializationExtension.get(kit.system().classicSystem());
             return lines(
                     RemoteMessages.samples(name -> refs.resolveActorRef("akka://released/user/" + name + "#7")),
+                    message -> Serializers.manifestFor(serialization.findSerializerFor(message), message),
                     message -> serialization.serialize(message).get());
         } finally {
             kit.shutdownTestKit();
@@ -68,9 +70,12 @@ class ReleasedTest {
     }
 
     private static <M> List<String> lines(List<M> samples, Function<M, byte[]> codec) {
+        return lines(samples, message -> message.getClass().getName(), codec);
+    }
+
+    private static <M> List<String> lines(List<M> samples, Function<M, String> name, Function<M, byte[]> codec) {
         return samples.stream()
-                .map(each -> each.getClass().getName().replace(".core.protocol.", ".actors.protocol.") + " "
-                        + HexFormat.of().formatHex(codec.apply(each)))
+                .map(each -> name.apply(each) + " " + HexFormat.of().formatHex(codec.apply(each)))
                 .toList();
     }
 }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.akkord.TestSession;
 import io.akkord.actors.RemoteSession;
+import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.samples.project.UserProject.Run;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -135,10 +138,20 @@ final class UserProjectsTest {
     @Test
     void aSmallClientLacksNoClassThatItsSessionsAndMessagesName() throws Exception {
         List<String> roots = Stream.concat(
-                        Stream.of(RemoteSession.class, InlineSession.class, SettingsReader.class)
+                        Stream.of(
+                                        RemoteSession.class,
+                                        InlineSession.class,
+                                        TestSession.class,
+                                        SettingsReader.class,
+                                        GraphEventSchema.class,
+                                        CborMessageCodec.class)
                                 .map(Class::getName),
                         new ClassFileImporter()
-                                .importPackages("io.akkord.actors.protocol", "io.akkord.actors.serialization").stream()
+                                        .importPackages(
+                                                "io.akkord.core.protocol",
+                                                "io.akkord.actors.protocol",
+                                                "io.akkord.actors.serialization")
+                                        .stream()
                                         .map(JavaClass::getName))
                 .toList();
 
