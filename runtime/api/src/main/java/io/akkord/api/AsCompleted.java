@@ -1,11 +1,16 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Surroundings;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Iterates over futures in the order in which they finish, whether they succeed, fail or are cancelled.
@@ -30,6 +35,10 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
     private final BlockingQueue<TaskFuture<T>> done = new LinkedBlockingQueue<>();
     private final AtomicInteger left = new AtomicInteger();
 
+    /** Completes when the next future is done. An inline session can wait for this, but not for the queue. */
+    private final AtomicReference<CompletableFuture<Boolean>> arrival =
+            new AtomicReference<>(new CompletableFuture<>());
+
     private AsCompleted() {}
 
     /** Creates an iteration over the given futures. More futures can be added later. */
@@ -42,7 +51,10 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
     /** Adds a future to the iteration, which may already be in progress. */
     public void add(TaskFuture<T> future) {
         left.incrementAndGet();
-        future.whenDone().whenComplete((same, error) -> done.add(future));
+        future.whenDone().whenComplete((same, error) -> {
+            done.add(future);
+            arrival.getAndSet(new CompletableFuture<>()).complete(true);
+        });
     }
 
     /**
@@ -69,6 +81,12 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
             throw new NoSuchElementException("all futures have already been returned");
         }
         try {
+            Surroundings inline = Surroundings.ofThisThread();
+            if (inline != null) {
+                for (var next = arrival.get(); done.isEmpty(); next = arrival.get()) {
+                    inline.await(Objects.requireNonNull(next), ChronoUnit.FOREVER.getDuration());
+                }
+            }
             return done.take();
         } catch (InterruptedException e) {
             left.incrementAndGet();

@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionException;
  * an {@link AkkordException}.
  */
 public final class TaskFutures {
-    private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+    private static final Duration FOR_EVER = ChronoUnit.FOREVER.getDuration();
 
     /**
      * Groups futures by their state at the end of a wait, preserving their original order.
@@ -56,14 +57,9 @@ public final class TaskFutures {
 
     /** Blocks until all futures are done or the timeout expires. */
     public static <F extends TaskFuture<?>> Waited<F> awaitAll(Collection<F> futures, Duration limit) {
-        long began = System.nanoTime();
         List<F> all = List.copyOf(futures);
         List<CompletableFuture<?>> ends = ends(all);
-        for (CompletableFuture<?> end : ends) {
-            if (!Results.awaitAny(List.of(end), limit.minusNanos(System.nanoTime() - began))) {
-                break;
-            }
-        }
+        Results.awaitAny(List.of(CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))), limit);
         return split(all, ends);
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,7 +116,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 || manifest.doomed().isEmpty()) {
             return;
         }
-        for (String path : manifest.doomed()) {
+        for (String path : new TreeSet<>(manifest.doomed())) {
             if (!isLaterManifest(path, manifest.doomed())) {
                 store.deleteFile(target.resolve(path));
             }

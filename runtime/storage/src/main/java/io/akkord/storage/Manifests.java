@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The manifests that decide which files of a walk through a bucket are committed. */
@@ -24,7 +26,7 @@ record Manifests(Map<Location, Manifest> byFolder) {
         if (!(store instanceof FlatStore flat)) {
             return NONE;
         }
-        Set<Location> outputs = new HashSet<>();
+        Set<Location> outputs = new TreeSet<>(Comparator.comparing(Location::path));
         walk.files().forEach(file -> Manifest.folderOf(file.location()).ifPresent(outputs::add));
         Map<Location, Entry> markers = new HashMap<>(walk.markers());
         markers.values().removeIf(marker -> marker.size() == 0);

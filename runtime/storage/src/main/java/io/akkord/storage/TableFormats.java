@@ -1,6 +1,7 @@
 package io.akkord.storage;
 
 import io.akkord.api.Internal;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Guard;
@@ -171,7 +172,8 @@ public final class TableFormats {
     /** Returns why a file must not be written, if it would lie in a table. A remote folder is examined only once. */
     public static Optional<String> whyNotWrite(Storage storage, String file) throws IOException {
         Location folder = storage.locate(file).parent();
-        if (folder.isWeb() || APPENDABLE.contains(folder)) {
+        // The accesses of an inline session must not depend on earlier sessions.
+        if (folder.isWeb() || (Surroundings.ofThisThread() == null && APPENDABLE.contains(folder))) {
             return Optional.empty();
         }
         Optional<Table> table = storage.tableFormats(folder).around(folder, true);

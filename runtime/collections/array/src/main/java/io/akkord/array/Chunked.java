@@ -2,6 +2,7 @@ package io.akkord.array;
 
 import io.akkord.api.Graph;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.array.expr.Lowering;
@@ -228,7 +229,7 @@ public final class Chunked
      * method blocks.
      */
     public Block compute(OpenGraph graph) {
-        return Persisted.await(graph.submit(task()));
+        return Results.await(graph.submit(task()).result());
     }
 
     /**

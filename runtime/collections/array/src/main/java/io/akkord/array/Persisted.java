@@ -1,10 +1,9 @@
 package io.akkord.array;
 
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Task;
-import io.akkord.api.TaskFuture;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
@@ -23,17 +22,9 @@ final class Persisted {
                 .mapToObj(chunk -> tasks.get(chunk).withKey(name + chunk))
                 .toList();
         // Their sizes come to the client, they themselves do not.
-        await(graph.submit(
-                Task.gather(chunks.stream().map(chunk -> chunk.map(Block::size)).toList())));
+        Results.await(graph.submit(Task.gather(
+                        chunks.stream().map(chunk -> chunk.map(Block::size)).toList()))
+                .result());
         return Create.fromTasks(array.chunks(), array.dtype(), chunks);
-    }
-
-    /** Waits, and throws what failed as a session's {@code compute} does. */
-    static <T> T await(TaskFuture<T> future) {
-        try {
-            return future.result().toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
     }
 }

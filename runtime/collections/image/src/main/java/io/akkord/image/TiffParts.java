@@ -7,6 +7,8 @@ import io.akkord.image.raster.ImageException;
 import io.akkord.image.tile.TileFile;
 import io.akkord.image.tile.TileSteps;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.AccessPoints;
+import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -151,7 +153,7 @@ public record TiffParts(String file, int width, int height, int channels) {
                 storage.write(file, Storage.Content.of(draft));
             }
         } finally {
-            Files.deleteIfExists(draft);
+            AccessPoints.write("deleting", Location.of(draft), () -> Files.deleteIfExists(draft));
         }
     }
 

@@ -2,6 +2,7 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.Session;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
@@ -84,7 +85,7 @@ class RemoteParquetTest extends WithTables {
     }
 
     @Test
-    void oneDayOfAYearTakesFewRequestsAndTheWholeYearIsFetchedConcurrently() throws Exception {
+    void oneDayOfAYearTakesFewRequestsAndTheWholeYearIsFetchedConcurrently(@TempDir Path scratch) throws Exception {
         byte[] file = parquet("SELECT 7 AS n", GROUP);
         LocalDate.of(2025, 1, 1)
                 .datesUntil(LocalDate.of(2026, 1, 1))
@@ -107,7 +108,10 @@ class RemoteParquetTest extends WithTables {
                 .as("a join checks its keys without all footers")
                 .hasSizeLessThan(60);
         bucket.delayEachRequest(Duration.ofMillis(10));
-        assertThat(whole.parquet("s3://shop/lake/sales").count()).isEqualTo(365);
+        try (Session threads = sessionWithThreads(scratch)) {
+            assertThat(Tables.in(threads).parquet("s3://shop/lake/sales").count())
+                    .isEqualTo(365);
+        }
         assertThat(bucket.mostRequestsAtOnce()).isGreaterThan(4);
     }
 

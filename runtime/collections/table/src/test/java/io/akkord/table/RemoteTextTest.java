@@ -2,31 +2,36 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.Session;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.table.format.CsvOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RemoteTextTest extends WithTables {
     private final Tables whole = Tables.in(session).onGuess(guess -> {});
 
     @Test
-    void oneDayOfAYearTakesFewRequestsAlsoIfBadRowsAreCounted() throws IOException {
-        try (MockS3 bucket = new MockS3()) {
+    void oneDayOfAYearTakesFewRequestsAlsoIfBadRowsAreCounted(@TempDir Path scratch) throws IOException {
+        try (MockS3 bucket = new MockS3();
+                Session threads = sessionWithThreads(scratch)) {
+            Tables tables = Tables.in(threads).onGuess(guess -> {});
             for (int day = 1; day <= 365; day++) {
                 bucket.put("sales/day=" + day + "/a.csv", "k,n\nx,1\ny\nz,2\n".getBytes(StandardCharsets.UTF_8));
             }
             bucket.delayEachRequest(Duration.ofMillis(30));
             Table sales =
-                    whole.csv(MockS3.BUCKET + "/sales", CsvOptions.defaults().ignoreErrors(true));
+                    tables.csv(MockS3.BUCKET + "/sales", CsvOptions.defaults().ignoreErrors(true));
 
             assertThat(sales.where("day = {0}", 100).count()).isEqualTo(2);
             assertThat(bucket.requests()).hasSizeLessThanOrEqualTo(20);
             assertThat(bucket.mostRequestsAtOnce()).isGreaterThan(1);
-            assertThat(lines(whole.sql("select file, line from reject_errors")))
+            assertThat(lines(tables.sql("select file, line from reject_errors")))
                     .containsExactly(MockS3.BUCKET + "/sales/day=100/a.csv 3");
         }
     }

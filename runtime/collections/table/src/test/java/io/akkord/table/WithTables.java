@@ -3,8 +3,11 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Session;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.execution.direct.DirectSession;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.table.schema.TableException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -39,5 +42,10 @@ abstract class WithTables {
 
     static void assertRefused(Runnable action, String... words) {
         assertThatThrownBy(action::run).isInstanceOf(TableException.class).hasMessageContainingAll(words);
+    }
+
+    /** Opens a session whose tasks overlap their requests, which those of an inline session do not. */
+    static Session sessionWithThreads(Path scratch) {
+        return new DirectSession(scratch, new Provisions.Limits(1 << 28, 1, List.of("*")), 1 << 26);
     }
 }

@@ -60,7 +60,7 @@ public final class BucketStore implements FlatStore {
         }
         // Some tools mark a folder by an empty object of its name.
         boolean mayBeFolder = file.isEmpty() || file.get().size() == 0;
-        return mayBeFolder && retries.get(location, () -> bucket.hasFolder(location))
+        return mayBeFolder && retries.read("looking up", location, () -> bucket.hasFolder(location))
                 ? Optional.of(Entry.folder(location))
                 : file;
     }
@@ -68,7 +68,7 @@ public final class BucketStore implements FlatStore {
     /** With rights for {@code sales/*} only, a bucket refuses the key {@code sales}, and also every key that is missing. */
     private Optional<Entry> statByListing(Location location, AccessDeniedException refused) throws IOException {
         try {
-            if (retries.get(location, () -> bucket.hasFolder(location))) {
+            if (retries.read("looking up", location, () -> bucket.hasFolder(location))) {
                 return Optional.of(Entry.folder(location));
             }
         } catch (AccessDeniedException e) {
@@ -108,7 +108,7 @@ public final class BucketStore implements FlatStore {
 
     private Map<Location, List<Entry>> list(Location folder, String prefix, boolean recursive) throws IOException {
         Map<Location, List<Entry>> tree = new HashMap<>();
-        for (Entry listed : retries.get(folder, () -> bucket.list(folder, prefix, recursive))) {
+        for (Entry listed : retries.read("listing", folder, () -> bucket.list(folder, prefix, recursive))) {
             if (listed.isFolder()) {
                 addFolder(tree, folder, listed.location());
             } else {
@@ -145,7 +145,7 @@ public final class BucketStore implements FlatStore {
             if (!replace) {
                 return create(file, content);
             }
-            retries.run(file, () -> {
+            retries.write("writing", file, () -> {
                 if (content.size() <= Spool.MEMORY_BYTES) {
                     bucket.put(file, content.rewind().readAllBytes(), true);
                 } else {
@@ -160,11 +160,11 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public boolean replace(Entry seen, byte[] bytes) throws IOException {
-        if (!retries.get(seen.location(), bucket::canPutIfUnchanged)) {
+        if (!retries.read("preparing to replace", seen.location(), bucket::canPutIfUnchanged)) {
             return ReplacementClaim.replace(this, seen, bytes);
         }
         try {
-            retries.run(seen.location(), () -> bucket.putIfUnchanged(seen, bytes));
+            retries.write("replacing", seen.location(), () -> bucket.putIfUnchanged(seen, bytes));
             return true;
         } catch (FileAlreadyExistsException | NoSuchFileException changed) {
             return false;
@@ -182,11 +182,11 @@ public final class BucketStore implements FlatStore {
         byte[] bytes = content.rewind().readAllBytes();
         AtomicInteger tries = new AtomicInteger();
         try {
-            return retries.get(file, () -> {
+            retries.write("creating", file, () -> {
                 tries.incrementAndGet();
                 bucket.put(file, bytes, false);
-                return true;
             });
+            return true;
         } catch (FileAlreadyExistsException e) {
             // It may be that of an earlier try, whose answer was lost.
             return tries.get() > 1 && holds(file, bytes);
@@ -202,8 +202,8 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public void delete(Location location) throws IOException {
-        if (retries.get(location, () -> bucket.hasFolder(location))) {
-            retries.run(location, () -> bucket.deleteBelow(location));
+        if (retries.read("looking up", location, () -> bucket.hasFolder(location))) {
+            retries.write("deleting", location, () -> bucket.deleteBelow(location));
         }
         if (!location.path().isEmpty()) {
             deleteFile(location);
@@ -212,13 +212,13 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public void deleteFile(Location file) throws IOException {
-        retries.run(file, () -> bucket.delete(file));
+        retries.write("deleting", file, () -> bucket.delete(file));
     }
 
     @Override
     public Optional<Entry> file(Location location) throws IOException {
         boolean isNoKey = location.name().isEmpty();
-        return isNoKey ? Optional.empty() : retries.get(location, () -> bucket.head(location));
+        return isNoKey ? Optional.empty() : retries.read("looking up", location, () -> bucket.head(location));
     }
 
     /** Fetches a range in blocks of growing size, each of which is checked to be of the listed version. */
@@ -253,7 +253,7 @@ public final class BucketStore implements FlatStore {
         }
 
         private byte[] fetch(int length) throws IOException {
-            byte[] bytes = retries.get(file.location(), () -> bucket.read(file, next, length));
+            byte[] bytes = retries.read("reading", file.location(), () -> bucket.read(file, next, length));
             if (bytes.length != length) {
                 throw file.changed();
             }

@@ -1,5 +1,6 @@
 package io.akkord.storage.hdfs;
 
+import io.akkord.storage.store.AccessPoints;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Permissions;
@@ -21,7 +22,7 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
         try {
-            return Optional.of(retries.get(location, () -> client.stat(location)));
+            return Optional.of(retries.read("looking up", location, () -> client.stat(location)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -31,7 +32,7 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
     public List<Entry> children(Location folder) throws IOException {
         try {
             // A file is listed as its own content.
-            return retries.get(folder, () -> client.children(folder)).stream()
+            return retries.read("listing", folder, () -> client.children(folder)).stream()
                     .filter(child -> !child.location().equals(folder))
                     .toList();
         } catch (NoSuchFileException e) {
@@ -56,7 +57,7 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
         Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
         Location draft;
         try (Spool content = Spool.of(bytes)) {
-            draft = retries.get(file, () -> draft(file, content, kept.isPresent()));
+            draft = retries.read("uploading a draft of", file, () -> draft(file, content, kept.isPresent()));
         }
         try {
             if (kept.isPresent()) {
@@ -99,7 +100,7 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
 
     private void rename(Location from, Location to, boolean replace) throws IOException {
         try {
-            retries.run(to, () -> client.rename(from, to, replace));
+            retries.write(AccessPoints.renaming(from), to, () -> client.rename(from, to, replace));
         } catch (NoSuchFileException e) {
             // An earlier try, also one that the client has made by itself, may have done it, and its answer was lost.
             if (stat(from).isPresent() || stat(to).isEmpty()) {
@@ -110,13 +111,13 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
 
     @Override
     public void makeFolders(Location folder) throws IOException {
-        retries.run(folder, () -> client.makeFolders(folder));
+        retries.write("creating", folder, () -> client.makeFolders(folder));
     }
 
     @Override
     public Optional<Permissions> permissions(Location location) throws IOException {
         try {
-            return Optional.of(retries.get(location, () -> client.permissions(location)));
+            return Optional.of(retries.read("looking up", location, () -> client.permissions(location)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -124,21 +125,21 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
 
     @Override
     public void setMode(Location location, int mode) throws IOException {
-        retries.run(location, () -> client.setMode(location, mode));
+        retries.write("setting the permissions of", location, () -> client.setMode(location, mode));
     }
 
     @Override
     public void setGroup(Location location, String group) throws IOException {
-        retries.run(location, () -> client.setGroup(location, group));
+        retries.write("setting the permissions of", location, () -> client.setGroup(location, group));
     }
 
     @Override
     public void setOwner(Location location, String owner) throws IOException {
-        retries.run(location, () -> client.setOwner(location, owner));
+        retries.write("setting the permissions of", location, () -> client.setOwner(location, owner));
     }
 
     @Override
     public void delete(Location location) throws IOException {
-        retries.run(location, () -> client.delete(location));
+        retries.write("deleting", location, () -> client.delete(location));
     }
 }

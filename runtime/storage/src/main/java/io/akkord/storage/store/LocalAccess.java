@@ -43,7 +43,7 @@ public final class LocalAccess {
         if (!guard.allowed().contains("*")) {
             guard.check(Location.of(real(file.toAbsolutePath())));
         }
-        return file;
+        return AccessPoints.read("reading", Location.of(file), () -> file);
     }
 
     /** Two dots after a link lead out of the link's target, so they must not be resolved as text. */

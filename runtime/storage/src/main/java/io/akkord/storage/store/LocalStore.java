@@ -1,5 +1,6 @@
 package io.akkord.storage.store;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,10 @@ public final class LocalStore implements RenamingStore {
 
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
+        return AccessPoints.read("looking up", location, () -> entryAt(location));
+    }
+
+    private static Optional<Entry> entryAt(Location location) throws IOException {
         BasicFileAttributes found;
         try {
             found = Files.readAttributes(location.toPath(), BasicFileAttributes.class);
@@ -55,17 +61,25 @@ public final class LocalStore implements RenamingStore {
 
     @Override
     public List<Entry> children(Location folder) throws IOException {
+        return AccessPoints.read("listing", folder, () -> entriesIn(folder));
+    }
+
+    private static List<Entry> entriesIn(Location folder) throws IOException {
         List<Entry> children = new ArrayList<>();
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder.toPath())) {
             for (Path path : paths) {
                 Location child = Location.of(path);
                 // A link to nothing is an error for who wants it, not a file less.
-                children.add(stat(child).orElseGet(() -> Entry.file(child, -1, "")));
+                children.add(entryAt(child).orElseGet(() -> Entry.file(child, -1, "")));
             }
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (AccessDeniedException e) {
             throw denied(folder, "list", e);
+        }
+        if (Surroundings.ofThisThread() != null) {
+            // The order of a file system differs between runs, and so would that of the following accesses.
+            children.sort(Comparator.comparing(child -> child.location().path()));
         }
         return children;
     }
@@ -73,8 +87,11 @@ public final class LocalStore implements RenamingStore {
     @Override
     public InputStream open(Entry file, long offset, long length) throws IOException {
         try {
-            return Channels.newInputStream(
-                    FileChannel.open(file.location().toPath()).position(offset));
+            return AccessPoints.read(
+                    "reading",
+                    file.location(),
+                    () -> Channels.newInputStream(
+                            FileChannel.open(file.location().toPath()).position(offset)));
         } catch (AccessDeniedException e) {
             throw denied(file.location(), "read", e);
         }
@@ -98,20 +115,22 @@ public final class LocalStore implements RenamingStore {
             if (kept.isPresent()) {
                 kept.get().applyTo(this, Location.of(draft));
             }
-            boolean written = publish(draft, file.toPath(), replace);
+            boolean written = AccessPoints.write("writing", file, () -> publish(draft, file.toPath(), replace));
             Fsync.folder(file.parent().toPath());
             return written;
         } catch (AccessDeniedException e) {
             throw draft.toString().equals(e.getFile()) ? denied(file, "write", e) : e;
         } finally {
-            Files.deleteIfExists(draft);
+            if (Files.exists(draft)) {
+                AccessPoints.write("deleting the draft of", file, () -> Files.deleteIfExists(draft));
+            }
         }
     }
 
     /** Returns the file that writing to a name replaces or creates. */
     private Location behindLinks(Location named) throws IOException {
         // This also lets the kernel refuse a loop, or a link of another user in a shared folder.
-        if (stat(named).filter(found -> found.size() < 0).isPresent()) {
+        if (entryAt(named).filter(found -> found.size() < 0).isPresent()) {
             throw new FileSystemException(named.toString(), null, "is a pipe or a device; only files can be replaced");
         }
         Location file = named;
@@ -129,7 +148,14 @@ public final class LocalStore implements RenamingStore {
         if (kept.isPresent() && Files.isRegularFile(to.toPath())) {
             kept.get().applyTo(this, from);
         }
-        Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        moveAtomically(from, to);
+    }
+
+    private static void moveAtomically(Location from, Location to) throws IOException {
+        AccessPoints.write(
+                AccessPoints.renaming(from),
+                to,
+                () -> Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE));
     }
 
     private static boolean publish(Path draft, Path file, boolean replace) throws IOException {
@@ -140,6 +166,7 @@ public final class LocalStore implements RenamingStore {
         }
         try {
             Files.createLink(file, draft);
+            Files.deleteIfExists(draft);
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
@@ -158,18 +185,18 @@ public final class LocalStore implements RenamingStore {
     @Override
     public void delete(Location location) throws IOException {
         if (Files.isDirectory(location.toPath(), LinkOption.NOFOLLOW_LINKS)) {
-            for (Entry child : children(location)) {
+            for (Entry child : entriesIn(location)) {
                 delete(child.location());
             }
         }
-        Files.deleteIfExists(location.toPath());
+        AccessPoints.write("deleting", location, () -> Files.deleteIfExists(location.toPath()));
     }
 
     @Override
     public void makeFolders(Location folder) throws IOException {
         try {
             if (!Files.isDirectory(folder.toPath())) {
-                Files.createDirectories(folder.toPath());
+                AccessPoints.write("creating", folder, () -> Files.createDirectories(folder.toPath()));
             }
         } catch (AccessDeniedException e) {
             throw denied(folder, "create", e);
@@ -181,7 +208,7 @@ public final class LocalStore implements RenamingStore {
         if (Files.exists(to.toPath(), LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(to.toString());
         }
-        Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        moveAtomically(from, to);
         Fsync.folder(to.parent().toPath());
     }
 
@@ -219,12 +246,14 @@ public final class LocalStore implements RenamingStore {
     }
 
     private static void set(Location location, String attribute, int value) throws IOException {
-        try {
-            Files.setAttribute(location.toPath(), attribute, value, LinkOption.NOFOLLOW_LINKS);
-        } catch (FileSystemException e) {
-            // The JDK has no class of its own for "operation not permitted".
-            throw e instanceof NoSuchFileException ? e : denied(location, "change", e);
-        }
+        AccessPoints.write("setting the permissions of", location, () -> {
+            try {
+                return Files.setAttribute(location.toPath(), attribute, value, LinkOption.NOFOLLOW_LINKS);
+            } catch (FileSystemException e) {
+                // The JDK has no class of its own for "operation not permitted".
+                throw e instanceof NoSuchFileException ? e : denied(location, "change", e);
+            }
+        });
     }
 
     /** Where a location really is, behind all links; it need not exist. */

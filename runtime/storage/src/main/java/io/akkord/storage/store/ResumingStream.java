@@ -44,7 +44,7 @@ public final class ResumingStream extends BlockStream {
         try {
             if (in == null) {
                 openedAt = position;
-                in = opener.open(position);
+                in = AccessPoints.read("reading", file.location(), () -> opener.open(position));
             }
             return in.read(into, offset, length);
         } catch (Unavailable e) {

@@ -1,5 +1,6 @@
 package io.akkord.storage.store;
 
+import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
@@ -26,28 +27,38 @@ public record Retries(Duration patience) {
         return new Retries(Duration.ofSeconds(variables.number(PATIENCE, 60)));
     }
 
-    public void run(Location about, Action action) throws IOException {
-        get(about, () -> {
-            action.run();
-            return true;
-        });
+    /** Repeats a request that changes nothing. Each try is one of the {@link AccessPoints}. */
+    public <T> T read(String verb, Location about, Call<T> call) throws IOException {
+        return get(about, () -> AccessPoints.read(verb, about, call));
     }
 
-    public <T> T get(Location about, Call<T> call) throws IOException {
+    /** Like {@link #read}, for a request that makes one change. */
+    public void write(String verb, Location about, Action action) throws IOException {
+        get(
+                about,
+                () -> AccessPoints.write(verb, about, () -> {
+                    action.run();
+                    return true;
+                }));
+    }
+
+    <T> T get(Location about, Call<T> call) throws IOException {
         long firstFailure = 0;
+        Duration paused = Duration.ZERO;
         for (int tries = 1; ; tries++) {
             try {
                 return call.call();
             } catch (Unavailable e) {
                 firstFailure = tries == 1 ? System.nanoTime() : firstFailure;
-                if (System.nanoTime() - firstFailure >= patience.toNanos()) {
+                // Pauses on a virtual clock take no real time, whereas requests that time out take only real time.
+                if (Math.max(paused.toNanos(), System.nanoTime() - firstFailure) >= patience.toNanos()) {
                     throw new FileSystemException(
                             about.toString(),
                             null,
                             e.getMessage() + "; gave up after " + tries + " attempts in " + patience.toSeconds()
                                     + " s, which " + PATIENCE + " sets");
                 }
-                pause(about, tries);
+                paused = paused.plus(pause(about, tries));
             }
         }
     }
@@ -58,11 +69,16 @@ public record Retries(Duration patience) {
         return new InterruptedIOException("Interrupted while waiting for " + about);
     }
 
-    private static void pause(Location about, int tries) throws InterruptedIOException {
+    private static Duration pause(Location about, int tries) throws InterruptedIOException {
         long most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(tries, 10));
         try {
             // By chance, so that the tasks of a cluster do not come back all at once.
-            Thread.sleep(ThreadLocalRandom.current().nextLong(most / 2, most));
+            Duration pause = Duration.ofMillis(
+                    Surroundings.ofThisThread() == null
+                            ? ThreadLocalRandom.current().nextLong(most / 2, most)
+                            : most);
+            Surroundings.sleep(pause);
+            return pause;
         } catch (InterruptedException e) {
             throw interrupted(about);
         }

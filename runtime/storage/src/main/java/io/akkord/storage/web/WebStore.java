@@ -34,7 +34,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
 
     @Override
     public Optional<Entry> stat(Location file) throws IOException {
-        return retries.get(file, () -> {
+        return retries.read("requesting", file, () -> {
             try (Exchange first = get(file, "bytes=0-0")) {
                 if (isMissing(first)) {
                     return Optional.empty();
@@ -64,7 +64,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     }
 
     private Downloads.Copy downloadAgain(Entry file) throws IOException {
-        Downloads.Copy copy = retries.get(file.location(), () -> {
+        Downloads.Copy copy = retries.read("requesting", file.location(), () -> {
             try (Exchange whole = get(file.location(), "")) {
                 if (isMissing(whole)) {
                     throw file.changed();
@@ -94,7 +94,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
         Optional<String> known = DOWNLOADS.contentType(file);
         return known.isPresent()
                 ? known.get()
-                : retries.get(file.location(), () -> {
+                : retries.read("requesting", file.location(), () -> {
                     try (Exchange first = get(file.location(), "bytes=0-0")) {
                         return first.header("Content-Type");
                     }

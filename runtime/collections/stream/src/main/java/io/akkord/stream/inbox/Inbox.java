@@ -1,9 +1,12 @@
 package io.akkord.stream.inbox;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.api.scratch.FileClaim;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.formats.json.JsonText;
+import io.akkord.storage.store.AccessPoints;
+import io.akkord.storage.store.Location;
 import io.akkord.stream.value.StreamException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -134,11 +137,17 @@ public final class Inbox implements Closeable {
     }
 
     private void write(List<?> records, boolean forces) throws IOException {
-        write(
-                records.isEmpty()
-                        ? new byte[0]
-                        : Segment.frame(records.stream().map(Inbox::bytes).toList()),
-                forces);
+        byte[] frame = records.isEmpty()
+                ? new byte[0]
+                : Segment.frame(records.stream().map(Inbox::bytes).toList());
+        if (Surroundings.ofThisThread() == null) {
+            write(frame, forces);
+            return;
+        }
+        AccessPoints.write("appending to", Location.of(folder), () -> {
+            write(frame, forces);
+            return true;
+        });
     }
 
     /** After a failure nobody knows what is in the file, so nothing is put behind it. */

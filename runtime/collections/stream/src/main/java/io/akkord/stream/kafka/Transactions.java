@@ -1,5 +1,6 @@
 package io.akkord.stream.kafka;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.stream.connect.StatefulSink;
 import java.io.IOException;
 import java.time.Duration;
@@ -139,7 +140,7 @@ final class Transactions implements AutoCloseable {
     private TopicAdmin.Description awaitTopic(TopicAdmin admin) throws IOException, InterruptedException {
         Optional<TopicAdmin.Description> found = admin.describe("");
         for (int tenths = 0; found.isEmpty() && tenths < 10; tenths++) {
-            Thread.sleep(CREATION.toMillis() / 10);
+            Surroundings.sleep(CREATION.dividedBy(10));
             found = admin.describe("");
         }
         return found.orElseThrow(() -> brokers.missing(counter.topic()));

@@ -4,6 +4,7 @@ import io.akkord.api.Operation3;
 import io.akkord.api.Session;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.source.SplitHistory;
 import io.akkord.stream.value.StreamException;
@@ -69,7 +70,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
 
     private List<Range> ask(Source source, Map<String, Range> last) throws IOException {
         try {
-            return source.survey(last, ends);
+            return ConnectorPoints.survey(source, () -> source.survey(last, ends));
         } catch (IOException e) {
             throw StreamLog.outage(source.name(), e);
         }

@@ -6,6 +6,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Portable;
 import io.akkord.bag.flow.RecordFunction;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.source.SplitHistory;
 import io.akkord.stream.plan.Decoders;
@@ -71,7 +72,7 @@ public record Reading(Head.Read head, int number, Rules rules, Incarnation life,
             latest = slice.latest();
             long firstNew = life.firstNew(slice);
             String split = head.source().describe(slice.range());
-            head.source().read(slice.range(), new Source.Receiver() {
+            ConnectorPoints.read(head.source(), slice.range(), new Source.Receiver() {
                 @Override
                 public void accept(long offset, byte @Nullable [] bytes) throws Exception {
                     take(bytes, UnaryOperator.identity(), offset >= firstNew, origin(split, offset, bytes));

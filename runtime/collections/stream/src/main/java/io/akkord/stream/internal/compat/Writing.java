@@ -3,6 +3,7 @@ package io.akkord.stream.internal.compat;
 import io.akkord.api.Operation2;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public record Writing(String series, Sink<Object> sink, Optional<Sink<? super Se
     private static <T> void write(Sink<? super T> sink, BatchId batch, List<T> records) throws Exception {
         try {
             if (!records.isEmpty()) {
-                sink.write(batch, records);
+                ConnectorPoints.write(sink, batch, records);
             }
         } catch (IOException e) {
             throw StreamLog.outage("its sink, with batch " + batch.token(), e);

@@ -3,6 +3,7 @@ package io.akkord.stream.internal.source;
 import io.akkord.api.Operation1;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.time.Watermark;
 import io.akkord.stream.value.StreamException;
 import java.time.Instant;
@@ -49,7 +50,8 @@ public record SourceRewind(Map<Integer, SourceUse> sources, long time) implement
         RewindPoints.Mark mark = split.marks().before(time);
         Slice last = split.last();
         Range read = last.range();
-        source.requireKept(
+        ConnectorPoints.requireKept(
+                source,
                 new Range(read.split(), mark.offset(), read.to(), read.end(), read.memo()),
                 last.past().records() - mark.past().records());
         Range none = new Range(read.split(), mark.offset(), mark.offset(), read.end(), read.memo());

@@ -2,6 +2,7 @@ package io.akkord.stream.internal.source;
 
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.DataLoss;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,11 +46,11 @@ public final class SourceSurvey implements Source.Survey {
 
     /** @param ranks gives the rank of each new split */
     public SourcePlan plan(AtomicInteger ranks, long floor) throws IOException {
-        List<Range> ranges = source.survey(this);
+        List<Range> ranges = ConnectorPoints.survey(source, () -> source.survey(this));
         if (vanished(ranges).anyMatch(split -> split.lag() > 0)) {
             // A split may be missed at the moment at which it is renamed, but not twice.
             activities.clear();
-            ranges = source.survey(this);
+            ranges = ConnectorPoints.survey(source, () -> source.survey(this));
         }
         List<Range> gone = vanished(ranges).map(split -> split.last().range()).toList();
         gone.stream()

@@ -6,6 +6,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Portable;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.connect.SourceRecord;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.DataLoss;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.source.BatchPlan;
@@ -77,7 +78,7 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
         SplitHistory read(Slice slice) throws Exception {
             SplitReader split = new SplitReader(this, slice);
             try {
-                head.source().read(slice.range(), split);
+                ConnectorPoints.read(head.source(), slice.range(), split);
             } catch (IOException e) {
                 throw StreamLog.outage(head.source().name(), e);
             }

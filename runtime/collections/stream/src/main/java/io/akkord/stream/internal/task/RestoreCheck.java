@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.task;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.value.StreamException;
@@ -43,7 +44,8 @@ public record RestoreCheck(String series, List<Job.Output> outputs, boolean acce
     private long firstUnwritten(Job.Output output, long next) throws Exception {
         long last;
         try {
-            last = output.sink().lastBatch(series + output.name()).orElse(-1);
+            last = ConnectorPoints.lastBatch(output.sink(), series + output.name())
+                    .orElse(-1);
         } catch (IOException e) {
             throw StreamLog.outage("its sink", e);
         }

@@ -4,6 +4,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Session;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.job.Job;
 import java.time.Instant;
@@ -35,11 +36,12 @@ public record SinkFlush(Receipt receipt) implements Operation1<Job, Boolean> {
     static void flush(StatefulSink<Object> sink, Receipt.SinkState last, Instant time) throws Exception {
         String series = last.next().series();
         OptionalLong number = sink instanceof FileSink
-                ? sink.lastBatch(series)
+                ? ConnectorPoints.lastBatch(sink, series)
                 : OptionalLong.of(last.next().number());
         if (number.isPresent()) {
             BatchId batch = new BatchId(series, number.getAsLong());
-            sink.write(
+            ConnectorPoints.write(
+                    sink,
                     new StatefulSink.Context(
                             batch, time, Optional.empty(), true, last.state().memo()),
                     List.of());

@@ -4,6 +4,7 @@ import io.akkord.api.Operation5;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.files.OutputFiles;
@@ -109,7 +110,8 @@ public record WriteTask(String stream, String mark, List<Target> targets, Map<In
             if (sink instanceof StatefulSink<Object> stateful) {
                 String memo =
                         last != null && last.name().equals(stateful.name()) ? memoFor(stateful, context, last) : "";
-                StatefulSink.State state = stateful.write(
+                StatefulSink.State state = ConnectorPoints.write(
+                        stateful,
                         new StatefulSink.Context(batch, context.time(), context.watermark(), context.isLast(), memo),
                         records);
                 return Optional.of(
@@ -119,7 +121,7 @@ public record WriteTask(String stream, String mark, List<Target> targets, Map<In
                 if (sink instanceof FileSink files && (last != null || batch.number() == 0)) {
                     OutputFiles.requireNotRolled(files.folder(), batch);
                 }
-                sink.write(batch, records);
+                ConnectorPoints.write(sink, batch, records);
             }
             return Optional.empty();
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.akkord.table.source.file;
 
+import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -8,6 +9,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Overlaps requests to a store. The threads have no task environment, so the caller passes them its {@code Storage}. */
 public final class Concurrently {
@@ -21,12 +25,15 @@ public final class Concurrently {
 
     /** Returns the results in the order of the items, or throws what the first item that failed has thrown. */
     public static <T, R> List<R> map(List<T> items, Request<T, R> request) throws IOException {
-        if (items.size() < 2) {
-            return items.isEmpty() ? List.of() : List.of(request.apply(items.get(0)));
+        List<R> results = new ArrayList<>();
+        if (items.size() < 2 || Surroundings.ofThisThread() != null) {
+            for (T item : items) {
+                results.add(request.apply(item));
+            }
+            return results;
         }
         ExecutorService threads = newThreads();
         try {
-            List<R> results = new ArrayList<>();
             for (Future<R> answer : items.stream()
                     .map(item -> threads.submit(() -> request.apply(item)))
                     .toList()) {
@@ -48,8 +55,16 @@ public final class Concurrently {
         }
     }
 
-    /** The caller shuts them down. */
+    /** The caller shuts them down. In an inline session, which must see each access, the calling thread does the work. */
     public static ExecutorService newThreads() {
+        if (Surroundings.ofThisThread() != null) {
+            return new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
+                @Override
+                public void execute(Runnable work) {
+                    work.run();
+                }
+            };
+        }
         return Executors.newFixedThreadPool(REQUESTS, work -> {
             Thread thread = new Thread(work, "akkord-table-request");
             thread.setDaemon(true);

@@ -2,6 +2,7 @@ package io.akkord.table.source.jdbc;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.GivenOptions;
@@ -39,6 +40,11 @@ public record Database(
 
     /** In a transaction that changes nothing; only in one does PostgreSQL send its rows little by little. */
     <T> T read(Work<T> work) throws IOException {
+        try {
+            Surroundings.read("the database", () -> "running a query", () -> true);
+        } catch (IOException e) {
+            throw new TableException(describe(new SQLException(e.getMessage(), e)));
+        }
         try (Connection connection = connect(true)) {
             T result = work.with(connection);
             connection.rollback();

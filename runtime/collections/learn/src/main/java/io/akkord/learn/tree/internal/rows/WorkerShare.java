@@ -1,6 +1,7 @@
 package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.learn.fitting.Interrupts;
 import java.util.function.Supplier;
 
@@ -31,7 +32,10 @@ public final class WorkerShare implements AutoCloseable {
     private synchronized void reserve(long bytes) {
         waiting++;
         try {
-            while (running > 0 && reserved + bytes > environment.workingMemory()) {
+            // The tasks of an inline session take turns, so no other one could free memory during this wait.
+            while (Surroundings.ofThisThread() == null
+                    && running > 0
+                    && reserved + bytes > environment.workingMemory()) {
                 wait();
             }
         } catch (InterruptedException e) {
