@@ -126,7 +126,7 @@ class LinesTest {
         a.start();
         b.start();
         WorkerCommand first = sendUntilTheLineIsThere(a.lines.to(a.resolve(b), HOST, b.server.port()), a, b);
-        assertThat(((WorkerCommand.PeerFrame) first).replyTo()).isEqualTo(b.resolve(a));
+        assertThat(((WorkerCommand.PeerFrame) first).replyTo()).isEqualTo(ActorRecipient.of(b.resolve(a)));
         sendUntilTheLineIsThere(b.lines.to(b.resolve(a)), b, a);
     }
 
