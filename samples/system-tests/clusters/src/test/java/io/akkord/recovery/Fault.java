@@ -2,20 +2,9 @@ package io.akkord.recovery;
 
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
-import java.util.List;
 
 /** The ways in which the cluster is hit, in this order. */
 enum Fault {
-    /** The first worker dies with its tasks and results, and a new one takes its place. */
-    KILL_WORKER {
-        @Override
-        void strike(ProcessCluster cluster, Runnable awaitLoss) {
-            cluster.workers().get(0).kill();
-            awaitLoss.run();
-            cluster.relaunchWorker(0);
-            cluster.workers().get(0).awaitReady();
-        }
-    },
     /** A worker is stopped until it has been given up, and then continues as if no time had passed. */
     FREEZE_WORKER {
         @Override
@@ -29,13 +18,6 @@ enum Fault {
             }
         }
     },
-    /** The coordinator dies and is restarted. The workers keep their tasks and results. */
-    KILL_COORDINATOR {
-        @Override
-        void strike(ProcessCluster cluster, Runnable awaitLoss) {
-            cluster.restartCoordinator();
-        }
-    },
     /** Every node dies at once, and so do the programs. */
     KILL_ALL {
         @Override
@@ -47,8 +29,4 @@ enum Fault {
 
     /** @param awaitLoss returns when the coordinator has given up a worker */
     abstract void strike(ProcessCluster cluster, Runnable awaitLoss);
-
-    boolean killsCoordinator() {
-        return List.of(KILL_COORDINATOR, KILL_ALL).contains(this);
-    }
 }

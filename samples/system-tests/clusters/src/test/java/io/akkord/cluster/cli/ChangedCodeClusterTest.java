@@ -27,10 +27,12 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes and real jars: the program is compiled anew between a kill and the resume. */
+@Tag("release")
 class ChangedCodeClusterTest {
 
     private static final String PROGRAM =

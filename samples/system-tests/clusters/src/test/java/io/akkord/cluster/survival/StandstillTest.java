@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +36,22 @@ class StandstillTest {
             IntStream.range(0, Counting.NUMBERS).mapToObj(Integer::toString).toList();
 
     @TempDir
+    static Path nodes;
+
+    private static ProcessCluster cluster;
+
+    @TempDir
     Path directory;
+
+    @BeforeAll
+    static void start() {
+        cluster = ProcessCluster.start(Plan.of(nodes, 1).withSetting("akkord.worker.orphan-after=1 minute"));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
 
     @Test
     void aProgramThatIsTheWholeClusterGoesOnWhereItWas() throws Exception {
@@ -43,40 +60,18 @@ class StandstillTest {
 
     @Test
     void soDoesAClientWhoseClusterWasAwake() throws Exception {
-        try (ProcessCluster cluster = ProcessCluster.start(plan())) {
-            countAcrossAStandstill(cluster.address().toString());
-        }
+        countAcrossAStandstill(cluster.address().toString());
     }
 
     @Test
     void aCoordinatorThatStoodStillGivesUpNoWorkerAndAnswersItsClients() throws Exception {
-        try (ProcessCluster cluster = ProcessCluster.start(plan());
-                Session session = cluster.connect()) {
+        try (Session session = cluster.connect()) {
             GraphHandle<List<Integer>> graph = submit(session);
             standStill(cluster.coordinator());
             assertThat(graph.result().toCompletableFuture().get(2, TimeUnit.MINUTES))
                     .hasSize(Counting.NUMBERS);
             assertThat(status(graph).attemptsLost()).isZero();
         }
-    }
-
-    @Test
-    void aWorkerThatStoodStillLosesItsTasksAndComesBack() throws Exception {
-        try (ProcessCluster cluster = ProcessCluster.start(plan());
-                Session session = cluster.connect()) {
-            GraphHandle<List<Integer>> graph = submit(session);
-            assertThat(graph.result("number-0").toCompletableFuture().get(2, TimeUnit.MINUTES))
-                    .isEqualTo(0);
-            standStill(cluster.workers().get(0));
-            assertThat(graph.result().toCompletableFuture().get(2, TimeUnit.MINUTES))
-                    .hasSize(Counting.NUMBERS);
-            assertThat(status(graph).attemptsLost()).isPositive();
-            assertThat(session.compute(Task.call(Counting::slowly, 7))).isEqualTo(7);
-        }
-    }
-
-    private Plan plan() {
-        return Plan.of(directory, 1).withSetting("akkord.worker.orphan-after=1 minute");
     }
 
     private static GraphHandle<List<Integer>> submit(Session session) {

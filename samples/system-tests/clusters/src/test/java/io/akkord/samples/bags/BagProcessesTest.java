@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,7 @@ class BagProcessesTest {
     }
 
     @Test
+    @Tag("release")
     void aProgramGoesOnAfterAllProcessesWereKilledAndReadsNothingTwice() throws IOException {
         String marks = folder.toString();
         Output out = Output.text(folder.resolve("out").toString());

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code fast} would take a coordinator for dead that a busy machine has only held up.
  */
 @Timeout(900)
-@Tag("release")
 class FailoverProcessesTest {
 
     @TempDir
@@ -32,6 +31,7 @@ class FailoverProcessesTest {
     }
 
     @Test
+    @Tag("release")
     void aCoordinatorThatWakesUpBesideItsSuccessorIsHeardByNobodyAndJoinsAgain() {
         assertThat(failover("--tasks", "2000", "--task-millis", "20", "--freeze-seconds", "1"))
                 .contains("\"wrong\":0", "\"recordedRunAgain\":0", "\"strayWrites\":0", "\"executions\":2000");

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.terminal.TestTerminal;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A named limit on processes that are killed. */
 @Timeout(300)
+@Tag("release")
 class LimitProcessesTest {
 
     @Test

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration with real processes that are really killed. */
 @Timeout(900)
-@Tag("release")
 class DemoKillTest {
 
     /** Enough for a kill in the middle, also if this process stands still for a moment. */
@@ -26,6 +25,7 @@ class DemoKillTest {
     Path folder;
 
     @Test
+    @Tag("release")
     void aWorkerKilledInTheMiddleDoesNotChangeTheDigest() {
         TestTerminal terminal = demo("worker");
 

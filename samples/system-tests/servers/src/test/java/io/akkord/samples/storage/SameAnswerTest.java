@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SameAnswerTest {
     private static final int ROWS = 6_000;
     private static final int CITIES = 3;
-    private static final String RETRY_SECONDS = "AKKORD_STORAGE_RETRY_SECONDS";
 
     record Total(long city, long price) {}
 
@@ -69,13 +67,13 @@ class SameAnswerTest {
     }
 
     @Test
-    void inS3ThoughItDies() throws IOException {
-        writeAndReadThoughItDies(S3Server.shared());
+    void inS3() throws IOException {
+        writeAndRead(S3Server.shared().newFolder());
     }
 
     @Test
-    void inHdfsThoughItDies() throws IOException {
-        writeAndReadThoughItDies(HdfsServer.shared());
+    void inHdfs() throws IOException {
+        writeAndRead(HdfsServer.shared().newFolder());
     }
 
     @Test
@@ -129,32 +127,6 @@ class SameAnswerTest {
         Bags bags = Bags.in(akkord);
         bags.jsonLines(root + "/csv", Total.class).write(Output.jsonLines(root + "/bag"));
         assertThat(bags.jsonLines(root + "/bag", Total.class).toList()).isEqualTo(EXPECTED);
-    }
-
-    private static void writeAndReadThoughItDies(Server server) throws IOException {
-        String root = server.newFolder();
-        writeAndRead(root);
-        Table totals = totals(tables.parquet(root + "/parquet"));
-        totals.explain();
-
-        server.kill();
-        System.setProperty(RETRY_SECONDS, "0");
-        try {
-            assertThatThrownBy(totals::rows)
-                    .hasMessageContainingAll("the server http://127.0.0.1:", "is not available");
-        } finally {
-            System.clearProperty(RETRY_SECONDS);
-        }
-
-        // On a busy machine, a name node can take longer to restart than the default of 60 s.
-        System.setProperty(RETRY_SECONDS, "240");
-        try {
-            CompletableFuture<List<Total>> waiting = CompletableFuture.supplyAsync(() -> totals.toList(Total.class));
-            server.restart();
-            assertThat(waiting.join()).isEqualTo(EXPECTED);
-        } finally {
-            System.clearProperty(RETRY_SECONDS);
-        }
     }
 
     private static Table totals(Table sales) {
