@@ -26,9 +26,9 @@ class ModulesTest {
     private static final Map<String, List<String>> MAY_USE = table(
             "api:",
             "core: api",
+            "storage: api",
             "execution: api core storage",
             "simulation: api core",
-            "storage: api",
             "storage-hadoop: api storage",
             "storage-testkit:",
             "formats: api storage",

@@ -3,7 +3,7 @@ package io.akkord.stream.internal.source;
 import io.akkord.api.Operation1;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.ConnectorPoints;
+import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.internal.time.Watermark;
 import io.akkord.stream.value.StreamException;
 import java.time.Instant;

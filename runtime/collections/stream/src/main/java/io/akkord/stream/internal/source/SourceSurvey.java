@@ -2,8 +2,8 @@ package io.akkord.stream.internal.source;
 
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.DataLoss;
+import io.akkord.stream.internal.points.ConnectorPoints;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

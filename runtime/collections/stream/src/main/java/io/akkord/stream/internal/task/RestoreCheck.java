@@ -1,9 +1,9 @@
 package io.akkord.stream.internal.task;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.stream.internal.ConnectorPoints;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
+import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.akkord.stream.internal;
+package io.akkord.stream.internal.points;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.file.Folder;
+import io.akkord.stream.internal.IncarnationIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

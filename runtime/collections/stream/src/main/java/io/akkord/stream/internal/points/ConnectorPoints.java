@@ -1,4 +1,4 @@
-package io.akkord.stream.internal;
+package io.akkord.stream.internal.points;
 
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.store.AccessPoints;
