@@ -4,6 +4,7 @@ import io.akkord.api.Operation2;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
 import java.util.List;
@@ -53,7 +54,7 @@ public record Writing(String series, Sink<Object> sink, Optional<Sink<? super Se
     private static <T> void write(Sink<? super T> sink, BatchId batch, List<T> records) throws Exception {
         try {
             if (!records.isEmpty()) {
-                sink.write(batch, records);
+                ConnectorPoints.write(sink, batch, records);
             }
         } catch (IOException e) {
             throw StreamLog.outage("its sink, with batch " + batch.token(), e);

@@ -8,6 +8,7 @@ import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.files.OutputFiles;
 import io.akkord.stream.internal.job.Job;
+import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.state.Partition;
@@ -109,7 +110,8 @@ public record WriteTask(String stream, String mark, List<Target> targets, Map<In
             if (sink instanceof StatefulSink<Object> stateful) {
                 String memo =
                         last != null && last.name().equals(stateful.name()) ? memoFor(stateful, context, last) : "";
-                StatefulSink.State state = stateful.write(
+                StatefulSink.State state = ConnectorPoints.write(
+                        stateful,
                         new StatefulSink.Context(batch, context.time(), context.watermark(), context.isLast(), memo),
                         records);
                 return Optional.of(
@@ -119,7 +121,7 @@ public record WriteTask(String stream, String mark, List<Target> targets, Map<In
                 if (sink instanceof FileSink files && (last != null || batch.number() == 0)) {
                     OutputFiles.requireNotRolled(files.folder(), batch);
                 }
-                sink.write(batch, records);
+                ConnectorPoints.write(sink, batch, records);
             }
             return Optional.empty();
         } catch (IOException e) {
