@@ -6,10 +6,12 @@ import io.akkord.api.Experimental;
 import io.akkord.api.SweepReport;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.execution.inline.InlineCodecs;
+import io.akkord.execution.instance.NamedInstances;
+import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.sweep.Subject;
 import io.akkord.execution.sweep.SweepCase;
 import io.akkord.execution.sweep.Sweeper;
 import io.akkord.persistence.schema.StoredEventCodec;
-import io.akkord.execution.sweep.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
@@ -151,7 +153,12 @@ public final class Sweep<W> {
         enabled.removeIf(each -> excluded.contains(each)
                 || (each == Disturbance.DEPLOY && !parts.containsKey(Subject.Part.NEXT_VERSION))
                 || (each == Disturbance.READER && !parts.containsKey(Subject.Part.READER)));
-        Sweeper sweeper = new Sweeper(() -> new SweptWorld<>(worlds, parts), CODECS, workers);
+        NamedInstances instances = new NamedInstances();
+        Sweeper sweeper = new Sweeper(
+                () -> new SweptWorld<>(worlds, parts, instances),
+                ProgramClasses.ofThisThread(instances),
+                CODECS,
+                workers);
         return only.map(sweeper::repeat).orElseGet(() -> sweeper.sweep(seed, enabled, maxRuns));
     }
 

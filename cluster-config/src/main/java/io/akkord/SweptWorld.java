@@ -4,7 +4,6 @@ import io.akkord.api.AkkordException;
 import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.loop.LoopProcess;
-import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.sweep.Subject;
 import java.util.Map;
 import java.util.Objects;
@@ -13,10 +12,11 @@ import java.util.concurrent.Callable;
 /** The fake world of one run of a {@link Sweep}, with the code that uses it. */
 final class SweptWorld<W> implements Subject {
     private final Map<Part, Sweep.Program<W>> parts;
-    private final NamedInstances instances = new NamedInstances();
+    private final NamedInstances instances;
     private final W world;
 
-    SweptWorld(Callable<W> worlds, Map<Part, Sweep.Program<W>> parts) {
+    SweptWorld(Callable<W> worlds, Map<Part, Sweep.Program<W>> parts, NamedInstances instances) {
+        this.instances = instances;
         this.parts = parts;
         try {
             this.world = Objects.requireNonNull(worlds.call(), "it is null");
@@ -24,11 +24,6 @@ final class SweptWorld<W> implements Subject {
             throw new AkkordException("the world cannot be created: " + e, e);
         }
         forgetInstances();
-    }
-
-    @Override
-    public ClassLoader loader() {
-        return ProgramClasses.ofThisThread(instances);
     }
 
     @Override

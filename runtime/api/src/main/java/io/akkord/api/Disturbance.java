@@ -20,7 +20,7 @@ public enum Disturbance {
     /** Everything restarts with the next version of the program. */
     DEPLOY,
     /**
-     * The workers restart with a release that lacks a class, and are rolled back after a minute. Meanwhile the replay of a method
+     * The workers restart with a release that lacks a class, and are rolled back after ten seconds. Meanwhile the replay of a method
      * throws {@link NoClassDefFoundError} just before the last call that it had reached.
      */
     BROKEN_DEPLOY,

@@ -19,6 +19,7 @@ import io.akkord.samples.learn.TreesCommand;
 import io.akkord.samples.nexmark.NexmarkCommand;
 import io.akkord.samples.orders.OrdersCommand;
 import io.akkord.samples.streams.ClicksCommand;
+import io.akkord.samples.sweep.SweepCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
 import io.akkord.samples.upgrade.UpgradeCommand;
@@ -42,6 +43,7 @@ final class RunCommand implements Runnable {
                 .add("svd", () -> RowsCommand.svd(terminal))
                 .add("stats", () -> RowsCommand.stats(terminal))
                 .add("large-image", () -> new LargeImageCommand(terminal))
+                .add("sweep", () -> new SweepCommand(terminal))
                 .add("words", () -> new WordsCommand(terminal))
                 .add("tpch", () -> new TpchCommand(terminal))
                 .add("large-join", () -> new LargeJoinCommand(terminal))

@@ -3,6 +3,8 @@ package io.akkord.execution.client;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
 import io.akkord.api.TaskStatus;
+import io.akkord.api.WaitTimeoutException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,12 +50,34 @@ final class ClusterFuture<T> implements TaskFuture<T> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the task says what it returns
     public CompletionStage<T> result() {
-        return gateway.forUser(sent.thenCompose(tasks::result).thenApply(value -> {
+        return gateway.forUser(fetch());
+    }
+
+    @Override
+    public T await() {
+        return gateway.finish(fetch());
+    }
+
+    @Override
+    public T await(Duration limit) {
+        CompletableFuture<TaskFuture<T>> done = whenDone().toCompletableFuture();
+        try {
+            if (!gateway.runtime().await(done, limit, () -> {})) {
+                throw WaitTimeoutException.ofTask(key, limit);
+            }
+        } finally {
+            done.cancel(false);
+        }
+        return await();
+    }
+
+    @SuppressWarnings("unchecked") // the task says what it returns
+    private CompletionStage<T> fetch() {
+        return sent.thenCompose(tasks::result).thenApply(value -> {
             hasValue = true;
             return (T) value;
-        }));
+        });
     }
 
     @Override

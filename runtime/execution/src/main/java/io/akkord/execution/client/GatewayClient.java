@@ -119,6 +119,11 @@ public abstract class GatewayClient implements AutoCloseable {
     /** The user gets a handle that refers to this very object. */
     protected void handedOut(GraphId graph) {}
 
+    /** Whether no earlier graph can have had this name, so that the tokens of its effects need no random part. */
+    protected boolean isFirstUseOf(GraphId name) {
+        return false;
+    }
+
     ClientRuntime runtime() {
         return runtime;
     }

@@ -190,7 +190,7 @@ final class GraphStarter {
         ValueEncoder encoder = encoderOf(id, highestVersion);
         GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
         GraphOptions journaled = options.withoutId();
-        long life = names.life(id);
+        long life = incarnationOf(id);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
         CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
             Submitter.Encoded encoded = Submitter.Encoded.of(labelled(traced));
@@ -285,7 +285,7 @@ final class GraphStarter {
         gateway.handedOut(id);
         GraphCompiler compiler = new GraphCompiler(
                 encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
-        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, names.life(id), options);
+        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, incarnationOf(id), options);
     }
 
     /** A graph that is opened again must be given the tasks that it was given before. */
@@ -297,6 +297,10 @@ final class GraphStarter {
         return askProgram(id.value()) instanceof ClientReply.Program stored
                 ? stored.code().map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST)
                 : ClusterVersion.NEWEST;
+    }
+
+    private long incarnationOf(GraphId id) {
+        return gateway.isFirstUseOf(id) ? 0 : names.life(id);
     }
 
     private ProgramCode program() {

@@ -92,7 +92,9 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
 
     @Override
     public Optional<ReplyInbox> openInbox(Consumer<ClientReply> receiver) {
-        return Optional.of(new ReplyInbox(process.recipient(receiver), () -> {}));
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        cluster.loop.keepRunningUntil(closed);
+        return Optional.of(new ReplyInbox(process.recipient(receiver), () -> closed.complete(true)));
     }
 
     @Override
@@ -143,5 +145,11 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
         if (!cluster.isConcurrent()) {
             cluster.handles.add(graph);
         }
+    }
+
+    /** Tests may compare tokens with fixed texts, such as {@code order-7-0}. */
+    @Override
+    protected boolean isFirstUseOf(GraphId name) {
+        return !name.isTransient() && !cluster.deletedNames.contains(name);
     }
 }

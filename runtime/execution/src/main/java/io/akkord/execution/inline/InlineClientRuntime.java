@@ -97,8 +97,12 @@ final class InlineClientRuntime implements ClientRuntime {
     /** The caller may be busy with a task when the time is up, so an alarm runs the action. */
     @Override
     public boolean await(CompletionStage<?> stage, Duration limit, Runnable onTimeout) {
-        CompletableFuture<Boolean> isInTime = stage.toCompletableFuture().handle((value, error) -> true);
-        if (!isInTime.isDone() && limit.compareTo(EventLoop.FOREVER) < 0) {
+        CompletableFuture<Boolean> isInTime = new CompletableFuture<>();
+        stage.whenComplete((value, error) -> isInTime.complete(true));
+        if (stage.toCompletableFuture().isDone()) {
+            return true;
+        }
+        if (limit.compareTo(EventLoop.FOREVER) < 0) {
             Runnable expire = () -> {
                 if (isInTime.complete(false)) {
                     onTimeout.run();

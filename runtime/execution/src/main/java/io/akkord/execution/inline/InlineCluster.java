@@ -1,6 +1,7 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.worker.state.TaskRow;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,6 +48,8 @@ public final class InlineCluster implements AutoCloseable {
 
     /** The thread that has last given work to each running graph. */
     final Map<String, Thread> callers = new ConcurrentHashMap<>();
+
+    final Set<GraphId> deletedNames = ConcurrentHashMap.newKeySet();
 
     private final Map<String, InlineWorkerHost> workers = new LinkedHashMap<>();
     private final LostCompletions lostCompletions = new LostCompletions();
@@ -163,7 +167,6 @@ public final class InlineCluster implements AutoCloseable {
                 coordinator = new InlineCoordinator(this);
             }
             startWorkers();
-            loop.expectRecovery();
         });
     }
 

@@ -8,6 +8,7 @@ import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
 import io.akkord.core.name.Stragglers;
+import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -104,6 +105,9 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
     /** While the store is unavailable, the request gets no answer and is repeated. */
     private void prune(GraphCommand.PruneGraph request) {
         if (deleteFiles()) {
+            if (state.isBegun() && UserNames.mayBe(id)) {
+                cluster.deletedNames.add(id);
+            }
             cluster.journal.prune(id, state, process.wallMillis());
             request.replyTo().tell(new CatalogueCommand.GraphGone(id.value()));
             mailbox.stop();
@@ -126,7 +130,7 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         if (id.isTransient()) {
             deleteFiles();
         }
-        if (hasFailed || supervisor.scheduler().interventions().handsOver()) {
+        if (supervisor.scheduler().interventions().handsOver()) {
             cluster.loop.expectRecovery();
         }
         coordinator.stopped(id, hasFailed ? List.of() : unhandled);

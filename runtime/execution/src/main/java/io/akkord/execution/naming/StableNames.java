@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -39,12 +41,17 @@ public final class StableNames {
     /** The classes of a library that have moved, by their first name and by their present one. */
     private record Moves(Map<String, String> present, Map<String, String> first) {}
 
+    /** Each search for a file goes through the whole class path, so the results are shared. */
+    private static final Map<ClassLoader, Map<String, Optional<Moves>>> BY_LOADER =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     private final ClassLoader loader;
-    private final Map<String, Optional<Moves>> libraries = new ConcurrentHashMap<>();
+    private final Map<String, Optional<Moves>> libraries;
 
     /** Those of the libraries that the loader finds; that of the JDK's classes, null, finds none. */
     public StableNames(@Nullable ClassLoader loader) {
         this.loader = loader == null ? ClassLoader.getSystemClassLoader() : loader;
+        this.libraries = BY_LOADER.computeIfAbsent(this.loader, isNew -> new ConcurrentHashMap<>());
     }
 
     /** The name by which a class travels; of an array, as {@link Class#getName} gives it. */

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Disturber {
     private static final Duration DOWNTIME = Duration.ofSeconds(2);
     private static final Duration OUTAGE = Duration.ofSeconds(10);
-    private static final Duration UNTIL_ROLLBACK = Duration.ofMinutes(1);
+    private static final Duration UNTIL_ROLLBACK = Duration.ofSeconds(10);
     private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
     private static final Set<String> OWN_STORES = Set.of(InlineCluster.JOURNAL, "the checkpoint store");
 
@@ -138,7 +138,7 @@ final class Disturber {
             story.add(text);
             end.run();
             pending--;
-            cluster.loop().expectRecovery();
+
             onEnd.run();
         });
     }
@@ -162,7 +162,7 @@ final class Disturber {
 
     void requireAnswer(String resource, String node) throws IOException {
         if (lostAnswers.remove(new Outage(resource, node))) {
-            cluster.loop().expectRecovery();
+
             throw new IOException("the connection to " + resource + " was lost before its answer");
         }
     }

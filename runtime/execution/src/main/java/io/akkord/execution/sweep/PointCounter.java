@@ -1,6 +1,5 @@
 package io.akkord.execution.sweep;
 
-import io.akkord.api.EffectToken;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -36,6 +35,8 @@ final class PointCounter implements ClusterListener {
         }
     }
 
+    private record TaskId(String graph, int task) {}
+
     private final InlineCluster cluster;
     private final Disturber disturber;
     private final Promises promises;
@@ -45,7 +46,8 @@ final class PointCounter implements ClusterListener {
     private final List<Point> points = new ArrayList<>();
     private final Map<String, GraphView> states = new HashMap<>();
     private final Map<Fiber, Running> fibers = new HashMap<>();
-    private final Map<EffectToken, Integer> callsReached = new HashMap<>();
+    private final Map<TaskId, Integer> callsMade = new HashMap<>();
+    private final Map<TaskId, Integer> callsRecorded = new HashMap<>();
     private String lastWorker;
 
     PointCounter(
@@ -97,7 +99,7 @@ final class PointCounter implements ClusterListener {
                     : attempt.operation().displayName();
             fibers.put(
                     cluster.loop().currentFiber().orElseThrow(),
-                    new Running(attempt, name, callsReached.getOrDefault(row.effectToken(), 0)));
+                    new Running(attempt, name, callsRecorded.getOrDefault(new TaskId(row.graphId(), row.task()), 0)));
             promises.begins(attempt, name);
             story.add(name + " begins on " + attempt.worker().name()
                     + (row.options().effect() ? " with the token " + row.effectToken() : ""));
@@ -129,7 +131,8 @@ final class PointCounter implements ClusterListener {
             if (++task.calls == task.earlierCalls && disturber.isCodeBroken()) {
                 throw new NoClassDefFoundError("a class that the broken release lacks");
             }
-            callsReached.merge(task.attempt.row().effectToken(), task.calls, Math::max);
+            callsMade.put(
+                    new TaskId(task.attempt.row().graphId(), task.attempt.row().task()), task.calls);
         });
     }
 
@@ -170,8 +173,16 @@ final class PointCounter implements ClusterListener {
     @Override
     public void afterCommit(Commit commit) throws IOException {
         promises.committed(commit);
-        if (commit.events().stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
-            story.add("graph " + commit.graph() + " ends as " + commit.state().outcome());
+        for (GraphEvent event : commit.events()) {
+            if (event instanceof GraphEvent.GraphCompleted end) {
+                story.add("graph " + commit.graph() + " ends as " + end.outcome());
+                callsRecorded.keySet().removeIf(task -> task.graph()
+                        .equals(commit.graph().value()));
+            } else if (event instanceof GraphEvent.TasksCalled called) {
+                TaskId caller = new TaskId(commit.graph().value(), called.call().task());
+                callsRecorded.put(
+                        caller, Math.min(callsRecorded.getOrDefault(caller, 0) + 1, callsMade.getOrDefault(caller, 0)));
+            }
         }
         onProgress.run();
         disturber.requireAnswer(InlineCluster.JOURNAL, commit.coordinator().name());
@@ -179,6 +190,8 @@ final class PointCounter implements ClusterListener {
 
     @Override
     public void log(System.Logger.Level level, String message) {
-        story.add("the coordinator logs: " + message);
+        if (level != System.Logger.Level.INFO) {
+            story.add("the coordinator logs: " + message);
+        }
     }
 }

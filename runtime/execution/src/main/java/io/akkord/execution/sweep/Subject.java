@@ -12,9 +12,6 @@ public interface Subject extends AutoCloseable {
         CHECK
     }
 
-    /** Finds the program's classes and registered objects. */
-    ClassLoader loader();
-
     /** Runs a part with a session of its own in the given process. */
     void run(Part part, InlineCluster cluster, LoopProcess process) throws Exception;
 

@@ -27,13 +27,15 @@ public final class Sweeper {
     private static final int RUNS_FOR_A_PAIR = 5;
 
     private final Supplier<Subject> subjects;
+    private final ClassLoader loader;
     private final InlineCodecs codecs;
     private final int workers;
     private final List<SweepReport.Violation> violations = new ArrayList<>();
     private final CRC32C trace = new CRC32C();
     private int runs;
 
-    public Sweeper(Supplier<Subject> subjects, InlineCodecs codecs, int workers) {
+    public Sweeper(Supplier<Subject> subjects, ClassLoader loader, InlineCodecs codecs, int workers) {
+        this.loader = loader;
         this.subjects = subjects;
         this.codecs = codecs;
         this.workers = workers;
@@ -106,8 +108,8 @@ public final class Sweeper {
     private SweepRun.Result run(SweepCase which, Optional<SweepRun.Result> undisturbed) {
         runs++;
         try (Subject subject = subjects.get();
-                InlineCluster cluster = new InlineCluster(
-                        EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), subject.loader(), codecs, true)) {
+                InlineCluster cluster =
+                        new InlineCluster(EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), loader, codecs, true)) {
             cluster.useWorkers(workers);
             cluster.useSeed(which.seed());
             SweepRun.Result result = new SweepRun(which, subject, cluster, undisturbed).run();
