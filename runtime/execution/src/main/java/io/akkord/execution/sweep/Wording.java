@@ -3,23 +3,71 @@ package io.akkord.execution.sweep;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.explain.OperationNames;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.ClusterListener;
+import io.akkord.execution.value.ValueCodec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Describes tasks and commits in the user's names. */
 final class Wording {
     private static final Pattern LAMBDA = Pattern.compile("(\\w+)\\.lambda\\$(\\w+?)\\$\\S*");
 
+    /** Paths are not shown, because a temporary directory differs from run to run. */
+    private static final Pattern PLAIN_TEXT = Pattern.compile("[^\\p{Cntrl}/\\\\()]{0,32}");
+
+    private static final int MOST_ARGUMENT_BYTES = 256;
+    private static final String NOT_SHOWN = "…";
+    private static final ValueCodec CODEC = new ValueCodec(AllowList.of(List.of()), Wording.class.getClassLoader());
+
     private Wording() {}
 
     static String task(GraphView state, int task) {
         CompiledGraph graph = state.graph();
-        String operation = OperationNames.of(graph, graph.operationRow(task));
-        return (operation.contains("lambda$") ? LAMBDA.matcher(operation).replaceAll("a lambda in $1.$2") : operation)
-                + (graph.hasKey(task) ? " (" + graph.key(task) + ")" : "");
+        return operation(graph, task) + (graph.hasKey(task) ? " (" + graph.key(task) + ")" : "");
+    }
+
+    private static String operation(CompiledGraph graph, int task) {
+        String name = OperationNames.of(graph, graph.operationRow(task));
+        if (name.contains("lambda$")) {
+            return LAMBDA.matcher(name).replaceAll("a lambda in $1.$2");
+        }
+        OperationSpec operation = graph.operation(task);
+        return switch (operation.kind()) {
+            case FIRST, WITHIN, GATHER, AWAIT -> "Task." + name;
+            case CALL -> operation.belongsToLibrary() ? name : name + arguments(graph, task);
+            default -> name;
+        };
+    }
+
+    /** Lists the arguments of a call if any of them is a short text, a number or a boolean. */
+    private static String arguments(CompiledGraph graph, int task) {
+        if (graph.literalLength(task) > MOST_ARGUMENT_BYTES) {
+            return "";
+        }
+        List<String> arguments = new ArrayList<>(Collections.nCopies(graph.inputCount(task), NOT_SHOWN));
+        for (LiteralBlock.Entry literal : LiteralBlock.decode(graph.literalBlock(task))) {
+            arguments.add(literal.position(), argument(literal.value()));
+        }
+        return arguments.stream().allMatch(NOT_SHOWN::equals) ? "" : "(" + String.join(", ", arguments) + ")";
+    }
+
+    private static String argument(byte[] encoded) {
+        try {
+            Object value = CODEC.decodeWithoutClasses(encoded);
+            if (value instanceof String text && PLAIN_TEXT.matcher(text).matches()) {
+                return '"' + text + '"';
+            }
+            return value instanceof Number || value instanceof Boolean ? value.toString() : NOT_SHOWN;
+        } catch (RuntimeException needsItsClass) {
+            return NOT_SHOWN;
+        }
     }
 
     /** Whether the task runs code, unlike a timer or a constant. */
