@@ -97,6 +97,7 @@ nav:
           - guides/applications/project.md
           - guides/applications/code.md
           - guides/applications/testing.md
+          - guides/applications/sweeps.md
       - Workflows:
           - guides/workflows/effects.md
           - guides/workflows/sagas.md

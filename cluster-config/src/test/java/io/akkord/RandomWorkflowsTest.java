@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomWorkflowsTest {
 
     private static final int SEEDS = Integer.getInteger("seeds", 25);
+    private static final int GROUP = 50;
     private static final String FAILED = "failed";
 
     public enum Shape {
@@ -172,13 +173,13 @@ class RandomWorkflowsTest {
             .mapToObj(seed -> Part.random(new Random(seed * 7919L), "seed" + seed, 4))
             .toList();
 
-    private void submit(Session session) {
+    private static void submit(Session session, List<Part> programs) {
         LedgerSteps.reset();
         programs.forEach(program ->
                 session.submit(program.name(), Task.combine((value, end) -> value, program.task(), signal("end"))));
     }
 
-    private void finish(Session session) {
+    private static void finish(Session session, List<Part> programs) {
         programs.forEach(program -> Stream.concat(program.signals(), Stream.of("end"))
                 .forEach(name -> session.signal(program.name(), name, name)));
         List<String> steps = new ArrayList<>();
@@ -197,8 +198,24 @@ class RandomWorkflowsTest {
     void inlineTheyGiveTheResultsAndStepsOfTheOracle() {
         TestSession session = TestSession.start();
         session.killWorkerIn(key -> key.hashCode() % 3 == 0);
-        submit(session);
-        finish(session);
+        submit(session, programs);
+        finish(session, programs);
+    }
+
+    /** The programs run in groups, because a test session keeps only the last hundred graphs that nobody holds a handle of. */
+    @Test
+    void aTestSessionWithSeveralWorkersAgreesWithALocalSession(@TempDir Path directory) {
+        try (Session local = Akkord.local(directory)) {
+            for (int from = 0; from < SEEDS; from += GROUP) {
+                List<Part> group = programs.subList(from, Math.min(SEEDS, from + GROUP));
+                try (TestSession test = TestSession.start().withWorkers(3).withSeed(from)) {
+                    for (Session session : List.of(test, local)) {
+                        submit(session, group);
+                        finish(session, group);
+                    }
+                }
+            }
+        }
     }
 
     @Test
@@ -216,10 +233,10 @@ class RandomWorkflowsTest {
                         "4 s"))
                 .withFallback(ConfigFactory.load());
         try (AkkordNode node = AkkordNode.startLocal(settings)) {
-            submit(node.akkord());
+            submit(node.akkord(), programs);
         }
         try (AkkordNode node = AkkordNode.startLocal(settings)) {
-            finish(node.akkord());
+            finish(node.akkord(), programs);
         }
         try (GraphJournal journal = GraphJournal.open(directory.resolve("journal"))) {
             for (Part program : programs) {

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -140,5 +142,70 @@ class TestSessionTest {
         akkord.signal(first, "word", "x");
 
         assertThat(last.await()).isEqualTo("x");
+    }
+
+    public static String threadName() {
+        return Thread.currentThread().getName();
+    }
+
+    public static String takes(int seconds) throws InterruptedException {
+        TestSession.sleep(Duration.ofSeconds(seconds));
+        return "done";
+    }
+
+    @Test
+    void aTaskThatCannotWaitRunsInTheThreadOfTheTest() {
+        try (TestSession own = TestSession.start()) {
+            assertThat(own.compute(Task.call(TestSessionTest::threadName).effect()))
+                    .isEqualTo(threadName());
+        }
+    }
+
+    @Test
+    void stepsWithDurationsOverlapAsFarAsTheWorkersHaveSlots() {
+        try (TestSession own = TestSession.start().withWorkers(2)) {
+            Instant start = own.now();
+            own.compute(IntStream.range(0, 16)
+                    .mapToObj(i -> Task.call(TestSessionTest::takes, 60).impure())
+                    .toList());
+            assertThat(Duration.between(start, own.now())).isEqualTo(Duration.ofMinutes(2));
+        }
+    }
+
+    private static List<Integer> orderWith(long seed) {
+        List<Integer> order = new CopyOnWriteArrayList<>();
+        try (TestSession own = TestSession.start().withWorkers(3).withSeed(seed).withInstance("order", order)) {
+            own.compute(IntStream.range(0, 12)
+                    .mapToObj(i -> Task.call(() -> order.add(i)).impure())
+                    .toList());
+        }
+        return order;
+    }
+
+    @Test
+    void theSeedDecidesTheOrderOfConcurrentTasks() {
+        assertThat(orderWith(1)).hasSize(12).isEqualTo(orderWith(1)).isNotEqualTo(orderWith(2));
+    }
+
+    @Test
+    void aGraphOutlivesTheFurtherClientThatSubmittedIt() {
+        try (TestSession own = TestSession.start()) {
+            try (TestSession other = own.newClient()) {
+                other.submit("offer", Task.awaiting("answer", String.class));
+            }
+            own.signal("offer", "answer", "yes");
+            assertThat(own.attach("offer", String.class).await()).isEqualTo("yes");
+        }
+    }
+
+    @Test
+    void aHandleKeepsItsGraphBeyondTheRetention() {
+        try (TestSession own = TestSession.start()) {
+            List<GraphHandle<byte[]>> graphs = IntStream.range(0, 300)
+                    .mapToObj(i -> own.submit(Task.call(() -> new byte[2000 + i])))
+                    .toList();
+            own.advance(Duration.ofDays(90));
+            assertThat(graphs.get(0).await()).hasSize(2000);
+        }
     }
 }

@@ -66,7 +66,8 @@ public interface GraphHandle<T> {
      * {@link TaskFailedException}.
      *
      * @throws TaskFailedException if a task that the result depends on has failed
-     * @throws GraphCancelledException if the graph was cancelled
+     * @throws GraphCancelledException if the graph was cancelled before it had a result. A method that catches its
+     *     cancellation and returns still gives the graph a result, although the graph ends as {@code CANCELLED}.
      * @throws AkkordException if the calling thread is interrupted; the thread's interrupt flag stays set
      * @see Task#within
      */
@@ -188,9 +189,9 @@ public interface GraphHandle<T> {
      * {@link Session#current()} compensate them. The stage completes when the end of the graph is recorded, or after
      * ten seconds if cleanup is still running.
      *
-     * <p>Callers that wait for the result receive a {@link GraphCancelledException}. If a cleanup fails, the graph's
-     * status reports the failure. A named graph keeps its name, so {@linkplain Session#delete delete} the graph before
-     * you reuse the name.
+     * <p>Callers that wait for the result receive a {@link GraphCancelledException}, unless the workflow method catches
+     * that exception and returns a value, which they then receive. If a cleanup fails, the graph's status reports the
+     * failure. A named graph keeps its name, so {@linkplain Session#delete delete} the graph before you reuse the name.
      *
      * @see #terminate
      */

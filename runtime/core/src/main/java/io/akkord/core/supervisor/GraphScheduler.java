@@ -29,6 +29,7 @@ import io.akkord.core.supervisor.limits.LimitGate;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
+import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.status.Summaries;
@@ -521,5 +522,12 @@ public final class GraphScheduler {
     public GraphSummary summary(GraphId id, String coordinator) {
         GraphStatus status = status(id);
         return Summaries.of(state, status, condition(status), coordinator);
+    }
+
+    /** Gives up the running attempt of a task as if its worker had died, so that the task is dispatched again. */
+    public void loseAttempt(int task) {
+        if (!state.isEnded() && state.tasks().has(task, TaskTable.DISPATCHED)) {
+            reports.stop(task, state.tasks().worker(task));
+        }
     }
 }

@@ -109,7 +109,9 @@ public final class ResultFetcher {
                     failed.node(),
                     failed.attempt(),
                     failed.inputs(),
-                    transfer.original(id, failed).orElseGet(() -> Failures.toThrowable(failed.failure(), codec))));
+                    transfer.original(id, failed)
+                            .map(thrown -> Failures.asFromWorker(thrown, codec))
+                            .orElseGet(() -> Failures.toThrowable(failed.failure(), codec))));
         }
         return CompletableFuture.failedFuture(exception(reply));
     }

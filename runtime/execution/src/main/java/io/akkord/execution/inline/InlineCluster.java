@@ -197,9 +197,13 @@ public final class InlineCluster implements AutoCloseable {
     String keyOf(TaskRow row) {
         AtomicReference<String> key = new AtomicReference<>("");
         loop.locked(() -> coordinator
-                .stateOf(row.graphId())
-                .ifPresent(state -> key.set(state.graph().key(row.task()))));
+                .supervisorOf(row.graphId())
+                .ifPresent(live -> key.set(live.state().graph().key(row.task()))));
         return Objects.requireNonNull(key.get());
+    }
+
+    void loseAttempt(TaskRow row) {
+        loop.locked(() -> coordinator.supervisorOf(row.graphId()).ifPresent(live -> live.loseAttempt(row.task())));
     }
 
     /** Says what the unfinished graphs wait for. */

@@ -11,7 +11,6 @@ import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.host.SupervisorSettings;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.execution.inline.store.InlineCatalogue;
 import io.akkord.execution.inline.worker.InlineDirectory;
 import io.akkord.execution.loop.LoopProcess;
@@ -87,8 +86,8 @@ final class InlineCoordinator {
         unhandled.forEach(command -> deliver(id.value(), command));
     }
 
-    Optional<GraphView> stateOf(String graph) {
-        return Optional.ofNullable(supervisors.get(graph)).map(InlineSupervisor::state);
+    Optional<InlineSupervisor> supervisorOf(String graph) {
+        return Optional.ofNullable(supervisors.get(graph));
     }
 
     String whyWaiting(GraphId id) {

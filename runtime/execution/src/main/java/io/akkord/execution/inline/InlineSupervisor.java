@@ -68,6 +68,11 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         return supervisor.scheduler().status(id);
     }
 
+    void loseAttempt(int task) {
+        mailbox.tell(
+                new SupervisorMessage.ExternalReply(() -> supervisor.scheduler().loseAttempt(task)));
+    }
+
     @Override
     public void commit(List<GraphEvent> events, Runnable confirmed) {
         ClusterListener.Commit commit = new ClusterListener.Commit(process, id, state, events);

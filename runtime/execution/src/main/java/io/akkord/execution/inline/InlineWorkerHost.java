@@ -64,7 +64,9 @@ final class InlineWorkerHost implements InlineWorker.Host {
     public void ends(TaskRow row, OperationSpec operation, @Nullable Throwable failure) throws RescheduleException {
         cluster.listener().ends(new ClusterListener.Attempt(process, row, operation), failure);
         if (!row.isGone() && cluster.lostCompletions().isLost(row, operation, () -> cluster.keyOf(row))) {
-            throw new RescheduleException(0);
+            cluster.loseAttempt(row);
+            // The worker reports nothing, and the supervisor replaces the attempt before this pause is over.
+            throw new RescheduleException(1);
         }
         if (failure != null && !cluster.isConcurrent() && !row.isGone() && !(failure instanceof RescheduleException)) {
             cluster.exceptions.add(row.graphId(), cluster.keyOf(row), failure);

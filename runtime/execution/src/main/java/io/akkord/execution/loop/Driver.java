@@ -65,7 +65,12 @@ final class Driver {
             return false;
         }
         if (isAlone && loop.clock.isVirtual()) {
-            return loop.clock.skip(loop.clock.alarms.hasAny(LoopProcess::hasAwaitedAlarm));
+            long before = loop.wallMillis();
+            boolean goesOn = loop.clock.skip(loop.clock.alarms.hasAny(LoopProcess::hasAwaitedAlarm));
+            if (loop.wallMillis() != before) {
+                loop.interference().timeSkipped();
+            }
+            return goesOn;
         }
         loop.awaitChange();
         return true;

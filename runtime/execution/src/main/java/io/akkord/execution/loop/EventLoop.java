@@ -299,6 +299,11 @@ public final class EventLoop implements AutoCloseable {
         });
     }
 
+    /** Whether no seed and no wall alarm makes the moment matter at which a message is sent. Needs the lock. */
+    public boolean isTimingFree() {
+        return order == null && clock.alarms.nextDue() == Long.MAX_VALUE;
+    }
+
     public boolean isClosed() {
         return isClosed;
     }

@@ -14,4 +14,7 @@ public interface Interference {
 
     /** Called in a method's fiber before it makes a call through its session. */
     default void beforeCall() {}
+
+    /** Called after the virtual wall clock has jumped. */
+    default void timeSkipped() {}
 }

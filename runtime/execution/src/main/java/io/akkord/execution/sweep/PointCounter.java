@@ -49,6 +49,7 @@ final class PointCounter implements ClusterListener {
     private final Map<TaskId, Integer> callsMade = new HashMap<>();
     private final Map<TaskId, Integer> callsRecorded = new HashMap<>();
     private String lastWorker;
+    private int timeSkips;
 
     PointCounter(
             InlineCluster cluster,
@@ -68,6 +69,17 @@ final class PointCounter implements ClusterListener {
 
     List<Point> points() {
         return points;
+    }
+
+    /** Counts the jumps of the clock too, because a loop that only sleeps has no points. */
+    int length() {
+        return points.size() + timeSkips;
+    }
+
+    @Override
+    public void timeSkipped() {
+        timeSkips++;
+        onProgress.run();
     }
 
     void stopDisturbing() {

@@ -26,6 +26,7 @@ final class SweepRun {
      */
     record Result(
             List<Point> points,
+            int length,
             Promises promises,
             Set<GraphId> unfinished,
             Optional<SweepReport.Violation> violation) {}
@@ -48,8 +49,7 @@ final class SweepRun {
         this.which = which;
         this.undisturbed = undisturbed;
         this.cluster = cluster;
-        this.mostPoints =
-                undisturbed.map(first -> 20 * first.points().size() + 10_000).orElse(MOST_POINTS);
+        this.mostPoints = undisturbed.map(first -> 20 * first.length() + 10_000).orElse(MOST_POINTS);
         this.story = new Story(cluster.loop());
         this.programs = new Programs(cluster, subject, story, this::onProgress);
         this.disturber = new Disturber(cluster, programs, story, this::onProgress);
@@ -82,6 +82,7 @@ final class SweepRun {
         }
         return new Result(
                 points,
+                counter.length(),
                 promises,
                 unfinished,
                 Optional.ofNullable(problem)
@@ -101,13 +102,13 @@ final class SweepRun {
             awaited = new CompletableFuture<>();
         } while (cluster.drive(awaited, EventLoop.FOREVER) && !done.getAsBoolean() && !isEndless());
         if (isEndless()) {
-            fail("the run has not ended after " + mostPoints + " points", null);
+            fail("the run has not ended after " + mostPoints + " points and waits", null);
         }
         programs.anyRunning().ifPresent(name -> fail(name + " never ends: " + cluster.describeWaits(), null));
     }
 
     private boolean isEndless() {
-        return counter.points().size() > mostPoints;
+        return counter.length() > mostPoints;
     }
 
     private void onProgress() {

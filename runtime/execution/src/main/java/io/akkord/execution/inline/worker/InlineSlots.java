@@ -18,6 +18,11 @@ import java.util.concurrent.Executor;
 
 /** Starts and stops the tasks of an inline worker. The caller holds the loop's lock. */
 final class InlineSlots extends WorkerEffects {
+    /** A worker with no more tasks than this reports each one by itself. */
+    private static final int FEW_TASKS = 8;
+
+    private static final int REPORTS_IN_BATCH = 256;
+
     private final InlineWorker worker;
     private final LoopProcess process;
 
@@ -28,6 +33,7 @@ final class InlineSlots extends WorkerEffects {
     private final Map<TaskRow, Timers.Timer> polls = new LinkedHashMap<>();
 
     private boolean isStartDue;
+    private int deferredReports;
 
     InlineSlots(InlineWorker worker) {
         super(worker);
@@ -41,6 +47,16 @@ final class InlineSlots extends WorkerEffects {
             isStartDue = true;
             process.whenIdle(this::startNext);
         }
+    }
+
+    /** The pure tasks of a large graph share their commits, as on a real worker. */
+    boolean mayDeferReport(TaskRow done) {
+        return !done.isImpure()
+                && !done.mustBeDurable()
+                && worker.core().hasSingle()
+                && process.loop().isTimingFree()
+                && worker.core().tasks() > FEW_TASKS
+                && ++deferredReports % REPORTS_IN_BATCH != 0;
     }
 
     private void startNext() {

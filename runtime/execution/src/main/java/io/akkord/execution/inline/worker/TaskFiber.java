@@ -39,6 +39,7 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
 
     private volatile boolean isAbandoned;
     private boolean isUnwound;
+    private boolean hasSucceeded;
 
     /** Starts a task that the core has given a slot. */
     TaskFiber(InlineWorker worker, TaskRow row) {
@@ -71,6 +72,7 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
             worker.locked(this::begin);
             ResultEncoder.Encoded result = execution.compute(row);
             worker.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());
+            hasSucceeded = true;
             return () -> worker.core().succeeded(row, result.outcome(startMillis * 1000, usedNanos(), 0));
         } catch (SuspendedException unwound) {
             return this::replay;
@@ -112,7 +114,11 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
             hasSlot = false;
             watch.cancel();
             report.run();
-            worker.sendNews();
+            if (hasSucceeded && worker.slots.mayDeferReport(row)) {
+                worker.slots.startSoon();
+            } else {
+                worker.sendNews();
+            }
         }
     }
 

@@ -1,0 +1,185 @@
+package io.akkord;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Disturbance;
+import io.akkord.api.EffectToken;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
+import io.akkord.api.SweepReport;
+import io.akkord.api.Task;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class SweepTest {
+    /** Its methods hold a monitor while they are at a point, as many fakes do. */
+    public static final class Bank {
+        final Set<String> charges = new LinkedHashSet<>();
+        int balance;
+        int attempts;
+
+        public synchronized boolean charge() {
+            return Sweep.request(
+                    "the bank", () -> charges.add(EffectToken.current().text()));
+        }
+
+        public synchronized int chargeCarelessly() {
+            return Sweep.request("the bank", () -> ++attempts);
+        }
+
+        public int add(int cents) {
+            balance += cents;
+            return balance;
+        }
+    }
+
+    private static final Sweep.Program<Bank> NOTHING = (session, bank) -> {};
+    private static final Sweep.Program<Bank> AT_MOST_ONE_CHARGE =
+            (session, bank) -> assertThat(bank.charges.size() + bank.attempts).isLessThan(2);
+    private static final Sweep<Bank> CAREFUL = Sweep.of(
+            Bank::new,
+            (session, bank) ->
+                    session.compute("order", Task.call(bank::charge).effect().withRetry(RetryPolicy.tries(2))),
+            AT_MOST_ONE_CHARGE);
+    private static final Sweep<Bank> CARELESS = Sweep.of(
+            Bank::new,
+            (session, bank) -> session.compute(
+                    "order", Task.call(bank::chargeCarelessly).effect().withRetry(RetryPolicy.tries(2))),
+            AT_MOST_ONE_CHARGE);
+
+    private static Set<Disturbance> culprits(SweepReport report) {
+        return report.violations().stream()
+                .map(SweepReport.Violation::disturbances)
+                .filter(all -> all.size() == 1)
+                .map(all -> all.get(0))
+                .collect(Collectors.toSet());
+    }
+
+    private static Sweep<Bank> with(Disturbance only, Sweep<Bank> sweep) {
+        return sweep.without(EnumSet.complementOf(EnumSet.of(only)).toArray(Disturbance[]::new));
+    }
+
+    @Test
+    void anIdempotentEffectSurvivesEverythingAndTheSeedDecidesTheTrace() {
+        SweepReport report = CAREFUL.withMaxRuns(40).verify();
+
+        assertThat(report.runs()).isEqualTo(40);
+        assertThat(CAREFUL.withMaxRuns(40).run()).isEqualTo(report);
+        assertThat(CAREFUL.withMaxRuns(40).withSeed(2).verify().trace()).isNotEqualTo(report.trace());
+    }
+
+    @Test
+    void anEffectThatIgnoresItsTokenIsReportedByNameWithALineThatRepeatsTheRun() {
+        SweepReport report = CARELESS.run();
+        SweepReport.Violation first = report.violations().get(0);
+
+        assertThat(culprits(report))
+                .contains(Disturbance.WORKER_CRASH, Disturbance.TOTAL_CRASH, Disturbance.LOST_ANSWER)
+                .doesNotContain(Disturbance.COORDINATOR_CRASH, Disturbance.SECOND_RUN);
+        assertThat(first.situation()).contains("Bank.chargeCarelessly");
+        assertThatThrownBy(CARELESS.only(first.replay())::verify)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("1 of 1 runs")
+                .hasMessageContaining(first.toString());
+    }
+
+    @Test
+    void aGraphWithoutANameRepeatsItsEffectInASecondRun() {
+        Sweep<Bank> unnamed = Sweep.of(
+                Bank::new,
+                (session, bank) -> session.compute(Task.call(bank::charge).effect()),
+                AT_MOST_ONE_CHARGE);
+
+        assertThat(culprits(unnamed.run())).containsExactlyInAnyOrder(Disturbance.TOTAL_CRASH, Disturbance.SECOND_RUN);
+    }
+
+    @Test
+    void aReaderSeesTheStateBetweenTwoEffects() {
+        Sweep<Bank> transfer = Sweep.of(
+                        Bank::new,
+                        (session, bank) -> session.compute(
+                                "transfer",
+                                Task.call(bank::add, -5)
+                                        .effect()
+                                        .map(taken -> bank.add(5))
+                                        .effect()),
+                        NOTHING)
+                .withReader((session, bank) -> assertThat(bank.balance).isZero());
+
+        assertThat(culprits(with(Disturbance.READER, transfer).run())).containsExactly(Disturbance.READER);
+    }
+
+    @Test
+    void aVersionThatRenamesItsGraphChargesTwice() {
+        Sweep<Bank> renamed = CAREFUL.withDeploy((session, bank) ->
+                session.compute("order-v2", Task.call(bank::charge).effect()));
+
+        assertThat(culprits(with(Disturbance.DEPLOY, renamed).run())).containsExactly(Disturbance.DEPLOY);
+    }
+
+    /** Each replay charges once more than the attempt before it. */
+    public static int chargeByAttempt(Bank bank) {
+        int times = ++bank.attempts;
+        for (int i = 0; i < times; i++) {
+            Session.current().compute(Task.call(bank::charge).effect());
+        }
+        return times;
+    }
+
+    @Test
+    void anEffectWithTwoTokensIsAViolationWhateverTheCheckSays() {
+        Sweep<Bank> drifting = Sweep.of(
+                Bank::new,
+                (session, bank) -> session.compute(
+                        "order", Task.call(() -> chargeByAttempt(bank)).impure()),
+                NOTHING);
+
+        assertThatThrownBy(with(Disturbance.TOTAL_CRASH, drifting)::verify)
+                .hasMessageContaining("ran with 2 tokens instead of 1");
+    }
+
+    @Test
+    void aProgramThatCannotEndIsReportedAfterOneRun() {
+        SweepReport report = Sweep.of(
+                        Bank::new,
+                        (session, bank) -> session.compute("order", Task.awaiting("paid", Long.class)),
+                        NOTHING)
+                .run();
+
+        assertThat(report.runs()).isOne();
+        assertThat(report.violations().get(0).problem()).contains("never ends", "order", "paid");
+    }
+
+    @Test
+    void aProgramThatSleepsForEverIsReportedToo() {
+        Sweep<Bank> polling = Sweep.of(
+                Bank::new,
+                (session, bank) -> {
+                    session.submit(
+                            "order",
+                            Task.call(bank::charge)
+                                    .effect()
+                                    .map(charged -> bank.add(1))
+                                    .effect());
+                    while (bank.balance == 0) {
+                        session.advance(Duration.ofMillis(100));
+                    }
+                },
+                NOTHING);
+
+        assertThatThrownBy(with(Disturbance.CANCELLATION, polling).withMaxRuns(4)::verify)
+                .hasMessageContaining("has not ended");
+    }
+
+    @Test
+    void aReplayLineIsChecked() {
+        assertThatThrownBy(() -> CAREFUL.only("seed 1, EARTHQUAKE at 3")).hasMessageContaining("does not name a run");
+    }
+}
