@@ -1,7 +1,6 @@
 package io.akkord.stream;
 
 import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
 import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.inline.InlineCodecs;
@@ -24,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,16 +84,16 @@ public abstract class StreamFixture {
             InlineCodecs.NONE,
             false);
     boolean hasNewestVersion = true;
-    final Session session = new InlineSession(cluster) {
-        @Override
-        public boolean supports(ClusterFeature feature) {
-            return hasNewestVersion;
-        }
-    };
+    final Session session = new InlineSession(cluster);
     final Streams streams = Streams.in(session);
 
     @TempDir
     Path directory;
+
+    @BeforeEach
+    void followTheVersion() {
+        cluster.offerOnly(feature -> hasNewestVersion);
+    }
 
     @AfterEach
     void closeSession() {

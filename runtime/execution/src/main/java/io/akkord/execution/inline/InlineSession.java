@@ -6,6 +6,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -89,6 +90,11 @@ public class InlineSession extends ClientSession {
             client.handedOut(id);
         }
         return graph;
+    }
+
+    @Override
+    public boolean supports(ClusterFeature feature) {
+        return client.cluster.offers(feature);
     }
 
     @Override
