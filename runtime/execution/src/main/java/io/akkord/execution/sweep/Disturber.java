@@ -20,7 +20,7 @@ final class Disturber {
     private static final Duration OUTAGE = Duration.ofSeconds(10);
     private static final Duration UNTIL_ROLLBACK = Duration.ofSeconds(10);
     private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
-    private static final Set<String> OWN_STORES = Set.of(InlineCluster.JOURNAL, "the checkpoint store");
+    static final Set<String> OWN_STORES = Set.of(InlineCluster.JOURNAL, "the checkpoint store");
 
     /** @param node is empty if all nodes are affected */
     private record Outage(String resource, String node) {}

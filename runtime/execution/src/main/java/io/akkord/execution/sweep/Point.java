@@ -21,4 +21,14 @@ record Point(String when, String node, String graph, String resource, boolean is
             default -> true;
         };
     }
+
+    /** Whether the program is about to change its own files or services. */
+    boolean isVisibleWrite() {
+        return isWrite && !Disturber.OWN_STORES.contains(resource);
+    }
+
+    /** Returns the resource and the verb of an access. */
+    String kindOfAccess() {
+        return resource + when.replaceFirst(".*? was( \\S+).*", "$1");
+    }
 }

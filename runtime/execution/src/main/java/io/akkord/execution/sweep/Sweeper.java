@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** Chooses the runs of one sweep, and collects their results. */
@@ -94,14 +96,37 @@ public final class Sweeper {
         List<String> kinds = points.stream()
                 .map(point -> point.when().replaceAll("\\d+", ""))
                 .toList();
-        Map<String, Integer> seen = new HashMap<>();
-        Map<SweepCase.Injection, Integer> turns = new HashMap<>();
-        shuffled.forEach(
-                each -> turns.put(each, seen.merge(each.disturbance() + kinds.get(each.point() - 1), 1, Integer::sum)));
-        return shuffled.stream()
-                .sorted(Comparator.comparingInt(each -> turns.getOrDefault(each, 0)))
+        List<SweepCase.Injection> varied = inTurns(shuffled, each -> kinds.get(each.point() - 1));
+        return Stream.concat(betweenVisibleWrites(varied, points).limit(count * 2L / 3), varied.stream())
+                .distinct()
                 .limit(count)
                 .sorted(Comparator.comparingInt(SweepCase.Injection::point))
+                .toList();
+    }
+
+    /**
+     * Returns the readers and deploys at the program's own writes, since these can meet a change that is half done. The
+     * ways of writing take turns, so that a few renames are not crowded out by many new files.
+     */
+    private static Stream<SweepCase.Injection> betweenVisibleWrites(List<SweepCase.Injection> all, List<Point> points) {
+        return inTurns(
+                all.stream()
+                        .filter(each ->
+                                each.disturbance() == Disturbance.READER || each.disturbance() == Disturbance.DEPLOY)
+                        .filter(each -> points.get(each.point() - 1).isVisibleWrite())
+                        .toList(),
+                each -> points.get(each.point() - 1).kindOfAccess())
+                .stream();
+    }
+
+    /** Puts the first injection of each disturbance and kind first, then the second of each, and so on. */
+    private static List<SweepCase.Injection> inTurns(
+            List<SweepCase.Injection> all, Function<SweepCase.Injection, String> kind) {
+        Map<String, Integer> seen = new HashMap<>();
+        Map<SweepCase.Injection, Integer> turns = new HashMap<>();
+        all.forEach(each -> turns.put(each, seen.merge(each.disturbance() + kind.apply(each), 1, Integer::sum)));
+        return all.stream()
+                .sorted(Comparator.comparingInt(each -> turns.getOrDefault(each, 0)))
                 .toList();
     }
 
