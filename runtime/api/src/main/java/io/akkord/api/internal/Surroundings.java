@@ -45,6 +45,16 @@ public abstract class Surroundings {
     /** Called before a method makes a call through its session. An error looks as if the method's own code had thrown it. */
     protected void beforeCall() {}
 
+    protected boolean disturbs() {
+        return false;
+    }
+
+    /** Returns whether the current thread belongs to one of the many short runs of a sweep. */
+    public static boolean isInSweep() {
+        Surroundings bound = BOUND.get();
+        return bound != null && bound.disturbs();
+    }
+
     /** Announces a call that the current method is about to make through its session. */
     public static void call() {
         Surroundings bound = BOUND.get();

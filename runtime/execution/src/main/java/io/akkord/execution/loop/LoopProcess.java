@@ -162,4 +162,9 @@ public final class LoopProcess extends Surroundings implements Timers {
     protected void beforeCall() {
         loop.interference().beforeCall();
     }
+
+    @Override
+    protected boolean disturbs() {
+        return !loop.interference().equals(Interference.NONE);
+    }
 }
