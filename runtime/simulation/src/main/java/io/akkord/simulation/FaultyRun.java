@@ -2,6 +2,7 @@ package io.akkord.simulation;
 
 import static io.akkord.simulation.check.Checks.require;
 
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.status.StateInspector;
@@ -23,12 +24,17 @@ import io.akkord.simulation.scenario.Scenario;
 import io.akkord.simulation.scenario.SimGraph;
 import io.akkord.simulation.workflow.Workflow;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Runs a small random graph through faults to its end and checks what must hold on the way. */
 final class FaultyRun {
 
-    private static final long SETTLE = 20 * SimRandom.SECOND;
+    private static final int LEAST_SETTLED_SECONDS = 5;
+
+    /** The supervisor of an ended graph resends its frames only every 16 seconds. */
+    private static final int MOST_SETTLED_SECONDS = 60;
+
     private static final long MOST_STEPS = 50_000_000;
     private static final int SHOWN_TASKS = 40;
 
@@ -77,11 +83,8 @@ final class FaultyRun {
         world.outside().start();
         runUntilEnd();
         messagesToTheEnd = world.network().carried();
-        SimCoordinator last = world.coordinator();
-        require(Invariant.GRAPH_ENDS, last != null, () -> "the coordinator is gone");
-        SimSupervisor supervisor = last == null ? null : last.supervisor();
-        if (supervisor != null && !supervisor.isCommitting()) {
-            FinalChecks.checkEnd(world, supervisor.state());
+        if (!world.journal().isPruned()) {
+            FinalChecks.checkEnd(world, Objects.requireNonNullElseGet(world.truth(), world.journal()::replay));
         }
         settle();
         world.outside().retire();
@@ -103,7 +106,7 @@ final class FaultyRun {
             return false;
         }
         SimSupervisor supervisor = coordinator.supervisor();
-        return supervisor == null || !supervisor.isCommitting();
+        return supervisor == null || supervisor.isIdle();
     }
 
     /**
@@ -111,14 +114,22 @@ final class FaultyRun {
      * struck twice just then.
      */
     private void settle() {
-        long settled = world.time().now();
-        while (world.time().now() < settled + SETTLE) {
-            world.time().step();
-            settled = world.isSettled() ? settled : world.time().now();
+        int seconds = 0;
+        while (seconds
+                < (mustBeCleared() && FinalChecks.isAnyWorkerBusy(world)
+                        ? MOST_SETTLED_SECONDS
+                        : LEAST_SETTLED_SECONDS)) {
+            world.requests().ask(GraphCommand.GetStatus::new);
+            world.time().runFor(SimRandom.SECOND);
+            seconds = world.isSettled() ? seconds + 1 : 0;
         }
-        if (world.livesSinceEnd() <= 1) {
+        if (mustBeCleared()) {
             FinalChecks.checkNothingLeft(world);
         }
+    }
+
+    private boolean mustBeCleared() {
+        return world.livesSinceEnd() <= 1 && !world.journal().isPruned();
     }
 
     List<GraphEvent> events() {

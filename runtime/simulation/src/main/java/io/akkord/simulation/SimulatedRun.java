@@ -5,14 +5,15 @@ import static io.akkord.simulation.check.Checks.require;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.supervisor.SubmissionReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.cluster.SimCoordinator;
-import io.akkord.simulation.cluster.SimSupervisor;
 import io.akkord.simulation.cluster.SimWorker;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.engine.RunReport;
@@ -100,20 +101,21 @@ public final class SimulatedRun {
     }
 
     private void submit(SimCoordinator coordinator) {
-        SimSupervisor supervisor = java.util.Objects.requireNonNull(coordinator.supervisor());
+
         byte[] encoded = SegmentCodec.encode(work.segment());
         List<byte[]> parts = SegmentCodec.parts(encoded, PART_BYTES);
         long digest = SegmentCodec.digest(encoded);
-        supervisor.tell(() -> {
-            for (int i = 0; i < parts.size(); i++) {
-                supervisor.scheduler().part(0, i, parts.get(i));
+        Recipient<ClientReply> client = reply -> {
+            if (reply instanceof ClientReply.Refused refused) {
+                throw new IllegalArgumentException("the graph is not taken: " + refused.message());
             }
-            SubmissionReply reception =
-                    supervisor.scheduler().submit(parts.size(), digest, plan.options(), false, 0, 0);
-            if (!reception.equals(SubmissionReply.TAKEN)) {
-                throw new IllegalArgumentException("the graph is not taken: " + reception);
-            }
-        });
+        };
+        int last = parts.size() - 1;
+        for (int i = 0; i < last; i++) {
+            coordinator.tell(new GraphCommand.SubmitPart(0, i, parts.get(i), client));
+        }
+        coordinator.tell(
+                new GraphCommand.SubmitGraph(parts.size(), digest, plan.options(), false, 0, parts.get(last), client));
     }
 
     private static void check(World world, JournalRules rules) {

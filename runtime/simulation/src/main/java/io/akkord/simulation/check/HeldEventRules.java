@@ -25,6 +25,8 @@ public final class HeldEventRules {
     /** The tasks whose results could be different after a crash, as they are impure and held or have read such a result. */
     private final BitSet speculative = new BitSet();
 
+    private List<GraphEvent> left = List.of();
+
     public HeldEventRules(Tasks tasks, Oracle oracle, JournalRules journal) {
         this.tasks = tasks;
         this.oracle = oracle;
@@ -33,6 +35,16 @@ public final class HeldEventRules {
 
     public List<GraphEvent> events() {
         return List.copyOf(events);
+    }
+
+    /** A supervisor stops. What it leaves is void if the journal has it, although that was never confirmed. */
+    public void leave(List<GraphEvent> unconfirmed) {
+        left = events.isEmpty() ? List.of() : unconfirmed;
+    }
+
+    /** Returns the events that the next supervisor inherits. */
+    public List<GraphEvent> left() {
+        return left;
     }
 
     public boolean hasCompletion(int task) {
@@ -92,6 +104,7 @@ public final class HeldEventRules {
 
     private void clear() {
         events.clear();
+        left = List.of();
         completed.clear();
         speculative.clear();
     }

@@ -70,6 +70,10 @@ public enum Invariant {
     EXPOSED_IS_LATEST,
     /** A name stays taken when its history is pruned, and the history of a failed graph is kept for a retry. */
     NAME_PROTECTS,
+    /** Retention never deletes a graph that has not ended. */
+    UNFINISHED_IS_KEPT,
+    /** A passivated graph runs again by the time that it is due, or soon after its coordinator has recovered. */
+    WOKEN_IN_TIME,
     /** Only what must fail fails, and what it does not reach is done. */
     NO_TASK_IS_LOST,
     /** That workers leave when they may costs no result and no second run. */

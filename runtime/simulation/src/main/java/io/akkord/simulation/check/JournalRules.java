@@ -298,7 +298,7 @@ public final class JournalRules {
         return dispatches;
     }
 
-    long epoch() {
+    public long epoch() {
         return epoch;
     }
 

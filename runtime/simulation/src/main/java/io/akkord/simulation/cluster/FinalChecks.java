@@ -217,6 +217,12 @@ public final class FinalChecks {
                 () -> worker.id() + " counts unrecorded completions");
     }
 
+    public static boolean isAnyWorkerBusy(World world) {
+        return world.liveWorkers().stream()
+                .anyMatch(worker -> CoreInspector.hasGraph(worker.core(), World.GRAPH)
+                        || worker.core().running() > 0);
+    }
+
     /** The graph has ended a while ago: nobody has anything of it. */
     public static void checkNothingLeft(World world) {
         for (SimWorker worker : world.liveWorkers()) {

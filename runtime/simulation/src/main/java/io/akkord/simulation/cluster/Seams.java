@@ -1,18 +1,22 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.liveness.LeaseAnswer;
+import io.akkord.core.lease.LeaseTimes;
+import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.SleeplessTime;
-import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.status.StateInspector;
+import io.akkord.core.supervisor.host.HeldEvents;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerPort;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,30 +25,29 @@ import org.jspecify.annotations.Nullable;
  */
 public class Seams {
 
-    /** Numbers by which shells keep out what is outdated. */
-    public enum Fence {
-        /** A worker takes no frame for an earlier incarnation of itself. */
-        INCARNATION_AT_WORKER,
-        /** A worker takes no frame of an earlier epoch than the highest that it knows. */
-        EPOCH_AT_WORKER,
-        /** A worker takes no frame of another registration. */
-        REGISTRATION_AT_WORKER,
-        /** A supervisor takes no frame of another registration. */
-        REGISTRATION_AT_SUPERVISOR,
-        /** A supervisor takes no frame of another epoch. */
-        EPOCH_AT_SUPERVISOR,
-        /** A peer takes no frame of or for an earlier incarnation. */
-        INCARNATION_AT_PEER
+    /** Whether a frame of a link is handed to the network. */
+    public boolean sends(String receiver, Object frame) {
+        return true;
     }
 
-    /** Whether something passes a fence: it does if the numbers {@code fit}. */
-    public boolean passes(Fence fence, boolean fits) {
-        return fits;
+    /** A frame as its receiver sees it. */
+    public <F> F arrives(String receiver, F frame) {
+        return frame;
     }
 
-    /** What a decision tells a worker; null for nothing. */
-    public @Nullable ToWorker instructed(StateInspector truth, int worker, ToWorker message) {
-        return message;
+    /** Whether a command was handled without passing through the supervisor's mailbox. */
+    public boolean handles(Supervisor supervisor, GraphCommand command) {
+        return false;
+    }
+
+    /** What the catalogue is told. */
+    public CatalogueCommand toCatalogue(CatalogueCommand command) {
+        return command;
+    }
+
+    /** The decision to delete the graph, if it may be deleted. */
+    public Optional<Decision> prunes(Supervisor supervisor) {
+        return supervisor.prune();
     }
 
     /** What a worker's core is told by the supervisor; null for nothing. */
@@ -54,11 +57,6 @@ public class Seams {
 
     /** What a worker's core tells the supervisor; null for nothing. */
     public @Nullable ToSupervisor reported(String workerId, ToSupervisor message) {
-        return message;
-    }
-
-    /** What the scheduler is told by a worker; null for nothing. */
-    public @Nullable ToSupervisor heard(StateInspector truth, int worker, ToSupervisor message) {
         return message;
     }
 
@@ -88,27 +86,12 @@ public class Seams {
     }
 
     /** Whether instructions are carried out only once the facts of their decision are durable. */
-    public boolean waitsForCommit() {
-        return true;
-    }
-
-    /** Whether a decision in a single process is carried out before its commit. */
-    public boolean runsAhead(Decision decision, boolean isAllowed) {
-        return isAllowed;
-    }
-
-    /** Whether an answer to a client has the held events committed first. */
-    public boolean commitsForAnswers() {
+    public boolean waitsForCommit(List<GraphEvent> events, HeldEvents held) {
         return true;
     }
 
     /** Whether a supervisor takes over the events that its predecessor in the same process held. */
     public boolean inheritsHeldEvents() {
-        return true;
-    }
-
-    /** Whether a signal is acknowledged only once it is durable. */
-    public boolean acknowledgesAfterCommit() {
         return true;
     }
 
@@ -132,11 +115,6 @@ public class Seams {
         return configured;
     }
 
-    /** Whether the policy is told that a graph has failed, so that it may be resumed. */
-    public boolean mayResume(boolean hasFailed) {
-        return hasFailed;
-    }
-
     /** Whether a client's cancellation lets the graph clean up. */
     public boolean cleansUp() {
         return true;
@@ -148,8 +126,8 @@ public class Seams {
     }
 
     /** The registered workers as the scheduler is told of them. */
-    public List<WorkerInfo> registered(List<WorkerInfo> workers) {
-        return workers;
+    public Roster published(Roster roster) {
+        return roster;
     }
 
     /** Whether the lease table is asked whose time is over. */
@@ -163,12 +141,7 @@ public class Seams {
     }
 
     /** Whether a worker begins an effect by the last answer about its lease. */
-    public boolean trusts(LeaseAnswer answer, long nowNanos) {
-        return answer.isCertain(nowNanos);
-    }
-
-    /** A link's end. */
-    public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-        return new SimLinkEnd<>(window, transmit);
+    public boolean trusts(LeaseTimes leases) {
+        return leases.isCertain(World.GRAPH);
     }
 }

@@ -3,8 +3,10 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.supervisor.GraphScheduler;
-import io.akkord.core.supervisor.SubmissionReply;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.engine.SimRandom;
@@ -24,11 +26,13 @@ public final class SimClient {
     private long digest;
     private boolean sealed;
     private long request;
+    private final SimFutures futures;
     private @Nullable SimSupervisor watched;
     private long quietSince;
 
     public SimClient(World world) {
         this.world = world;
+        this.futures = new SimFutures(world);
         this.open = world.tasks().segments().size() > 1;
     }
 
@@ -41,16 +45,28 @@ public final class SimClient {
             next(0);
         }
         if (open && world.plan().changesFutures()) {
-            new SimFutures(world, this::supervisor).start();
+            futures.start();
         }
+        poll(world.dice().oneOf(100, 1_000, 60_000) * SimRandom.MILLI);
         if (world.plan().cancelled()) {
             world.time().after(world.dice().nanos(SimRandom.SECOND), this::cancel);
         }
     }
 
+    /** A question starts a supervisor, so some clients ask rarely and leave that to the catalogue. */
+    private void poll(long meanNanos) {
+        world.time().after(world.dice().nanos(meanNanos), () -> {
+            if (!world.hasEnded()) {
+                world.requests().askAnything();
+                poll(meanNanos + meanNanos / 8);
+            }
+        });
+    }
+
     private void load() {
         byte[] encoded = SegmentCodec.encode(world.tasks().segments().get(segment));
-        parts = SegmentCodec.parts(encoded, PART_BYTES);
+        // Only a graph that arrives in one part can run ahead of its first commit.
+        parts = SegmentCodec.parts(encoded, world.plan().isOneProcess() && !open ? encoded.length : PART_BYTES);
         digest = SegmentCodec.digest(encoded);
     }
 
@@ -69,69 +85,46 @@ public final class SimClient {
                 next(0);
             }
         });
-        SimSupervisor supervisor = supervisor();
-        if (supervisor == null) {
-            return;
+        if (world.plan().isOneProcess() && !open) {
+            world.requests().tell(new GraphCommand.NewGraph(true));
         }
-        if (world.plan().isOneProcess() && !open && index == 0) {
-            supervisor.tell(() -> call(supervisor, mine));
-        } else if (index < parts.size()) {
-            supervisor.tell(() -> {
-                int wanted = supervisor.scheduler().part(segment, index, parts.get(index));
-                answer(supervisor, mine, () -> next(Math.min(wanted, parts.size())));
+        int sent = segment;
+        world.requests().ask(client -> command(index, client), reply -> {
+            world.requests()
+                    .checkAcknowledged(
+                            reply,
+                            "segment " + sent,
+                            state -> state.isSubmitted() && state.submission().lastExtension() >= sent);
+            world.time().after(world.dice().nanos(SimRandom.MILLI), () -> {
+                if (request == mine) {
+                    answered(reply);
+                }
             });
-        } else {
-            supervisor.tell(() -> {
-                SubmissionReply reception = close(supervisor.scheduler());
-                answer(supervisor, mine, () -> closed(reception));
-            });
-        }
-    }
-
-    /** Sends the whole graph at once, as a caller does that waits for the result. */
-    private void call(SimSupervisor supervisor, long toRequest) {
-        for (int index = 0; index < parts.size(); index++) {
-            supervisor.scheduler().part(0, index, parts.get(index));
-        }
-        SubmissionReply reception = close(supervisor.scheduler());
-        supervisor.afterNextCommit(reply(toRequest, () -> closed(reception)));
-    }
-
-    private SubmissionReply close(GraphScheduler scheduler) {
-        return segment == 0
-                ? scheduler.submit(
-                        parts.size(),
-                        digest,
-                        world.plan().options(),
-                        open,
-                        world.time().wallMillis(),
-                        0)
-                : scheduler.extend(segment, parts.size(), digest);
-    }
-
-    private void answer(SimSupervisor supervisor, long toRequest, Runnable then) {
-        supervisor.afterRecord(reply(toRequest, then));
-    }
-
-    private Runnable reply(long toRequest, Runnable then) {
-        return () -> world.time().after(world.dice().nanos(SimRandom.MILLI), () -> {
-            if (request == toRequest) {
-                then.run();
-            }
         });
     }
 
-    private void closed(SubmissionReply reception) {
-        if (reception instanceof SubmissionReply.Refused refused) {
+    private GraphCommand command(int index, Recipient<ClientReply> client) {
+        byte[] part = parts.get(index);
+        if (index < parts.size() - 1) {
+            return new GraphCommand.SubmitPart(segment, index, part, client);
+        }
+        return segment == 0
+                ? new GraphCommand.SubmitGraph(
+                        parts.size(), digest, world.plan().options(), open, 0, part, client)
+                : new GraphCommand.ExtendGraph(segment, parts.size(), digest, part, client);
+    }
+
+    private void answered(ClientReply reply) {
+        if (reply instanceof ClientReply.Refused refused) {
             require(
                     Invariant.NO_TASK_IS_LOST,
-                    hasEnded() || refused.why().contains("parts have arrived"),
-                    () -> "refused: " + refused.why());
+                    hasEnded() || refused.message().contains("parts have arrived"),
+                    () -> "refused: " + refused.message());
             next(0);
             return;
         }
-        if (reception instanceof SubmissionReply.Wanted wanted) {
-            next(wanted.part());
+        if (reply instanceof ClientReply.PartTaken taken) {
+            next(Math.min(taken.next(), parts.size() - 1));
             return;
         }
         segment++;
@@ -151,14 +144,15 @@ public final class SimClient {
             return;
         }
         world.time().after(PATIENCE, this::seal);
-        SimSupervisor supervisor = supervisor();
+        SimSupervisor supervisor =
+                world.runningCoordinator().map(SimCoordinator::supervisor).orElse(null);
         boolean quiet = supervisor != null
                 && supervisor == watched
                 && world.isSettled()
                 && new StateInspector(supervisor.state()).isQuiet();
         watched = supervisor;
         quietSince = quiet ? quietSince : world.time().now();
-        if (supervisor == null || supervisor.isCommitting()) {
+        if (supervisor == null || !supervisor.isIdle()) {
             return;
         }
         if (world.plan().seed() % 2 == 0) {
@@ -167,10 +161,10 @@ public final class SimClient {
             }
             FinalChecks.checkNothingUnneeded(world, supervisor.state());
         }
-        supervisor.tell(() -> {
-            SimFutures.wantAll(supervisor.scheduler());
-            supervisor.scheduler().seal(segment - 1);
-            supervisor.afterRecord(() -> sealed = true);
+        futures.wantAll(supervisor.scheduler());
+        world.requests().ask(client -> new GraphCommand.SealGraph(segment - 1L, client), reply -> {
+            world.requests().checkAcknowledged(reply, "the seal", GraphView::isSealed);
+            sealed = true;
         });
     }
 
@@ -178,18 +172,9 @@ public final class SimClient {
         if (hasEnded()) {
             return;
         }
-        SimSupervisor supervisor = supervisor();
-        if (supervisor != null) {
-            supervisor.tell(() -> supervisor
-                    .scheduler()
-                    .interventions()
-                    .cancel("not needed any more", world.time().wallMillis()));
-        }
+        world.requests()
+                .ask(client -> new GraphCommand.CancelGraph("not needed any more", client), reply -> world.requests()
+                        .checkAcknowledged(reply, "the cancellation", state -> !state.isSubmitted()));
         world.time().after(PATIENCE, this::cancel);
-    }
-
-    private @Nullable SimSupervisor supervisor() {
-        SimCoordinator coordinator = world.coordinator();
-        return coordinator == null || coordinator.isFrozen() ? null : coordinator.supervisor();
     }
 }

@@ -4,6 +4,8 @@ import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Completions;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
@@ -83,10 +85,7 @@ final class SimCode {
     /** The corrected program asks until the replacement is recorded. */
     private void replace() {
         if (formerAttempts == null && !world.hasEnded()) {
-            world.outside().wakeAnd(supervisor -> supervisor
-                    .scheduler()
-                    .interventions()
-                    .replaceCode(REPLACEMENT, "somebody", world.time().wallMillis()));
+            world.requests().ask(client -> new GraphCommand.ReplaceCode(REPLACEMENT, "somebody", client));
             world.time().after(SimRandom.SECOND, this::replace);
         }
     }
@@ -100,28 +99,18 @@ final class SimCode {
     /** A person looks now and then, and accepts the change if the graph says that it waits for that. */
     private void accept() {
         world.time().after(ACCEPTED_EACH, () -> {
-            SimCoordinator coordinator = world.coordinator();
-            @Nullable SimSupervisor supervisor = coordinator == null ? null : coordinator.supervisor();
-            if (world.hasEnded()) {
-                return;
+            if (!world.hasEnded()) {
+                world.requests().ask(GraphCommand.GetStatus::new, this::acceptIfAsked);
+                accept();
             }
-            if (supervisor != null && !supervisor.isCommitting()) {
-                supervisor.tell(() -> acceptIfAsked(supervisor));
-            }
-            accept();
         });
     }
 
-    private void acceptIfAsked(SimSupervisor supervisor) {
-        Optional<String> message = supervisor
-                .scheduler()
-                .status(new io.akkord.api.GraphId(World.GRAPH))
-                .message();
-        if (message.filter(text -> text.contains(WORD)).isPresent()) {
-            supervisor
-                    .scheduler()
-                    .interventions()
-                    .acceptChangedCode("somebody", world.time().wallMillis());
+    private void acceptIfAsked(ClientReply reply) {
+        if (reply instanceof ClientReply.Status told
+                && told.status().message().orElse("").contains(WORD)) {
+            world.time()
+                    .after(0, () -> world.requests().ask(client -> new GraphCommand.AcceptChanged("somebody", client)));
         }
     }
 

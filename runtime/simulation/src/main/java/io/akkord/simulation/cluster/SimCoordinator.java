@@ -1,41 +1,64 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.core.lease.WorkerRegistry;
 import io.akkord.core.liveness.AwakeTime;
-import io.akkord.core.liveness.LeaseTable;
+import io.akkord.core.liveness.Roster;
+import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.host.SupervisorSettings;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
-import java.util.Objects;
+import io.akkord.simulation.engine.SimTimers;
+import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator's process: the directory of workers, and the graph's supervisor, which has lives of its own. */
-public final class SimCoordinator extends SimProcess {
-
+/** The coordinator's process, with the production registry and catalogue. A command for the graph starts its supervisor. */
+public final class SimCoordinator extends SimProcess implements WorkerRegistry.Port {
+    static final String ADDRESS = "coordinator";
     static final long LEASE = 3 * SimRandom.SECOND;
-    private static final long TICK = 250 * SimRandom.MILLI;
     private static final long LOOK = 100 * SimRandom.MILLI;
 
     private final World world;
+    private final long uid;
     private final AwakeTime awake;
-    private final LeaseTable leases;
+    private final SupervisorSettings settings;
+    private final WorkerRegistry registry;
+    private final WorkerRotation rotation = new WorkerRotation();
+    private final SimCatalogue catalogue;
+    private Roster roster;
     private @Nullable SimSupervisor supervisor;
-    private boolean publishing;
-    private boolean passivated;
+    private boolean isPublishing;
 
     public SimCoordinator(World world) {
         super(world.time());
+        boolean isLively = !world.plan().isExact();
         this.world = world;
+        this.uid = 1 + world.time().now();
         this.awake = new AwakeTime(3 * LOOK, world.time().now());
-        this.leases = new LeaseTable(LEASE, 1 + world.time().now());
+        this.settings = world.plan().supervisorSettings(ADDRESS);
+        this.registry = new WorkerRegistry(
+                new WorkerRegistry.Settings(ADDRESS, uid, Duration.ofNanos(LEASE), uid),
+                new SimTimers(
+                        world.time(),
+                        this,
+                        this::awakeTime,
+                        isLively && world.seams().endsLeases()),
+                this);
+        this.roster = registry.roster();
+        this.catalogue =
+                new SimCatalogue(world, new SimTimers(world.time(), this, this::awakeTime, isLively), this::tell);
     }
 
     public void start() {
         if (!world.plan().isExact()) {
             every(LOOK, () -> awake.look(world.time().now()));
-            every(TICK, this::tick);
         }
-        wakeSupervisor();
+        catalogue.start();
     }
 
     /** The time by which this process judges others; in exact time nobody does. */
@@ -44,111 +67,91 @@ public final class SimCoordinator extends SimProcess {
         return world.plan().isExact() ? now : awake.at(now);
     }
 
-    private void tick() {
-        if (world.seams().endsLeases() && !leases.tick(awakeTime()).isEmpty()) {
-            publish();
+    public void tell(GraphCommand command) {
+        SimTrace.log(world, () -> "the graph receives " + command.getClass().getSimpleName());
+        if (supervisor == null) {
+            supervisor = new SimSupervisor(world, this);
+        }
+        supervisor.deliver(command);
+    }
+
+    /** A frame also reaches the successor of its addressee, which has to reject it. */
+    void workerFrame(Recipient<GraphCommand> addressee, LocalWorkerFrame frame) {
+        if (supervisor != null
+                && (frame.number() != GraphCommand.WorkerFrame.OBEYS_ANOTHER || addressee.equals(supervisor.self()))) {
+            supervisor.deliver(world.seams().arrives(ADDRESS, frame));
         }
     }
 
-    /** A new life of the supervisor, from the journal. */
-    private void wakeSupervisor() {
-        SimSupervisor next = new SimSupervisor(world, this);
-        supervisor = next;
-        next.start();
-        next.workers(world.seams().registered(leases.workers()), leases.leaving());
-    }
-
-    /** The supervisor ends at once, whatever it was doing; another one is started after a while. */
     void killSupervisor() {
         if (supervisor != null) {
-            supervisor.end();
-            supervisor = null;
-            after(world.dice().nanos(200 * SimRandom.MILLI), this::wakeSupervisor);
+            world.wakeUps().disturbed(world.time().wallMillis());
+            supervisor.crash();
         }
     }
 
-    /** The graph only waits, and has no supervisor until its time comes or a signal arrives. */
-    void passivate(long wakeMillis) {
-        Objects.requireNonNull(supervisor).end();
+    void supervisorStopped(List<GraphCommand> unhandled) {
         supervisor = null;
-        passivated = true;
-        long millis = Math.min(wakeMillis - world.time().wallMillis(), Integer.MAX_VALUE);
-        after(Math.max(0, millis) * SimRandom.MILLI, this::wakeIfPassivated);
-    }
-
-    void wakeIfPassivated() {
-        if (passivated) {
-            passivated = false;
-            wakeSupervisor();
-        }
-    }
-
-    /** The present supervisor; null between two lives. */
-    @Nullable
-    public SimSupervisor supervisor() {
-        return supervisor;
+        after(0, () -> unhandled.forEach(this::tell));
     }
 
     @Override
     public void die() {
         super.die();
-        if (supervisor != null) {
-            supervisor.end();
-            supervisor = null;
-        }
+        killSupervisor();
     }
 
-    /** @param sentNanos when the worker sent it */
-    void beat(SimWorker from, WorkerInfo worker, long sentNanos) {
-        long number = worker.registration();
-        if (number == 0) {
-            number = leases.register(worker, awakeTime()).registration();
-            publish();
-        } else if (!leases.heartbeat(worker.workerId(), number, awakeTime())) {
-            number = 0;
-        }
-        long answer = number;
-        if (!from.lease().isCutOff()) {
-            world.network().carry(from, () -> from.lease().registered(worker.incarnation(), answer, sentNanos));
-        }
-    }
-
-    /** A worker says that it is about to leave. */
-    void announced(String workerId, long registration) {
-        if (leases.announce(workerId, registration)) {
-            publish();
-        }
-    }
-
-    /** A worker says that it leaves. */
-    void left(String workerId) {
-        if (leases.leave(workerId).isPresent()) {
-            publish();
-        }
-    }
-
-    /** Once for all that happens at the same time. */
-    private void publish() {
-        if (!publishing) {
-            publishing = true;
+    /** The supervisor hears once of all changes that happen at the same time. */
+    @Override
+    public void publish(Roster changed) {
+        if (!isPublishing) {
+            isPublishing = true;
             after(0, () -> {
-                publishing = false;
+                isPublishing = false;
+                roster = world.seams().published(registry.roster());
                 if (supervisor != null) {
-                    supervisor.workers(world.seams().registered(leases.workers()), leases.leaving());
+                    supervisor.workers().rosterChanged();
                 }
             });
         }
     }
 
-    void workerFrame(
-            String workerId,
-            long epoch,
-            long registration,
-            long number,
-            @Nullable ToSupervisor content,
-            long acknowledged) {
-        if (supervisor != null) {
-            supervisor.frame(workerId, epoch, registration, number, content, acknowledged);
-        }
+    @Override
+    public boolean isRefusedBy(WorkerInfo worker) {
+        return world.deaths().isProven(worker.workerId());
+    }
+
+    @Override
+    public List<WorkerDeath> earlierDeaths() {
+        return world.deaths().known();
+    }
+
+    /** Returns null while the graph has no supervisor. */
+    public @Nullable SimSupervisor supervisor() {
+        return supervisor;
+    }
+
+    long uid() {
+        return uid;
+    }
+
+    SupervisorSettings settings() {
+        return settings;
+    }
+
+    WorkerRegistry registry() {
+        return registry;
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    WorkerRotation rotation() {
+        return rotation;
+    }
+
+    SimCatalogue catalogue() {
+        return catalogue;
     }
 }

@@ -1,12 +1,12 @@
 package io.akkord.simulation.cluster;
 
 import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.simulation.engine.SimRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files in which workers note what they execute. A coordinator on the same machine reads one as soon as it wonders; else
@@ -40,10 +40,15 @@ final class SimDeaths {
     private void tell(WorkerDeath death) {
         known.add(death);
         SimCoordinator coordinator = world.coordinator();
-        @Nullable SimSupervisor supervisor = coordinator == null ? null : coordinator.supervisor();
-        if (supervisor != null) {
-            supervisor.deaths(known());
+        if (coordinator != null) {
+            coordinator.happen(() -> coordinator.registry().receive(new DirectoryCommand.FoundDead(List.of(death))));
         }
+    }
+
+    /** Whether a coordinator can see that the worker's process is gone. */
+    boolean isProven(String workerId) {
+        SimWorker worker = world.worker(workerId);
+        return world.plan().troubles().deathsKnown() && worker != null && !worker.isAlive();
     }
 
     /** What a coordinator knows by now. */

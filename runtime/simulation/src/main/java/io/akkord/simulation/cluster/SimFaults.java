@@ -39,8 +39,8 @@ public final class SimFaults {
     }
 
     /** Events are held so briefly that a question or a crash would seldom meet them by chance. */
-    void whileEventsAreHeld(SimSupervisor supervisor) {
-        Runnable question = () -> supervisor.tell(() -> supervisor.afterRecord(() -> {}));
+    void whileEventsAreHeld() {
+        Runnable question = world.requests()::askAnything;
         Runnable nothing = () -> {};
         Runnable crash = dice.<Runnable>oneOf(
                 troubles.has(FaultKind.SUPERVISOR_CRASH) ? this::crashSupervisor : nothing,
@@ -112,14 +112,15 @@ public final class SimFaults {
             coordinator.freeze();
             world.time().after(dice.nanos(dice.oneOf(SimRandom.SECOND, 20 * SimRandom.SECOND)), () -> {
                 SimTrace.log(world, () -> "the coordinator goes on");
+                world.wakeUps().disturbed(world.time().wallMillis());
                 coordinator.thaw();
             });
         }
     }
 
     private void cutOff(SimWorker worker) {
-        worker.lease().cutOff(true);
-        world.time().after(pause(), () -> worker.lease().cutOff(false));
+        worker.cutOff(true);
+        world.time().after(pause(), () -> worker.cutOff(false));
     }
 
     /** Some never see each other again. */
@@ -159,6 +160,7 @@ public final class SimFaults {
             world.time().after(pause(), () -> {
                 SimCoordinator next = new SimCoordinator(world);
                 world.coordinator(next);
+                world.wakeUps().disturbed(world.time().wallMillis());
                 next.start();
             });
         }

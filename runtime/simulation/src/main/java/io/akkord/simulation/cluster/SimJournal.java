@@ -1,7 +1,11 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.message.Completions;
+import static io.akkord.simulation.check.Checks.require;
+
+import io.akkord.core.catalogue.CatalogueEvent;
+import io.akkord.core.name.NameRecord;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.InlineBatch;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Fingerprint;
 import io.akkord.simulation.check.Invariant;
@@ -9,8 +13,11 @@ import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.engine.VirtualTime;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The durable facts. Kept only if somebody may read them again. */
@@ -25,6 +32,10 @@ public final class SimJournal {
     /** How many of the events are deleted: each life begins behind them. */
     private int deleted;
 
+    private final List<CatalogueEvent> catalogueEvents = new ArrayList<>();
+    private Optional<NameRecord> name = Optional.empty();
+    private boolean isPruned;
+
     /** @param watcher sees each fact before the rules do */
     SimJournal(JournalRules rules, Consumer<GraphEvent> watcher, VirtualTime time, Seams seams, boolean keeps) {
         this.watcher = watcher;
@@ -36,6 +47,7 @@ public final class SimJournal {
 
     /** Makes the facts of one decision durable, all or none. */
     void commit(List<GraphEvent> more) {
+        require(Invariant.NAME_PROTECTS, !isPruned, () -> "the graph runs a second time after it was pruned");
         for (GraphEvent event : seams.written(more)) {
             if (keeps) {
                 events.add(event);
@@ -55,11 +67,45 @@ public final class SimJournal {
         }
     }
 
+    /** Replaces the history with the record of the graph's name, if there is one. */
+    void prune(List<GraphEvent> pruning, Optional<NameRecord> kept) {
+        require(Invariant.UNFINISHED_IS_KEPT, rules.outcome() != null, () -> "the graph is pruned before its end");
+        commit(pruning);
+        isPruned = true;
+        name = kept;
+        require(
+                Invariant.NOTHING_IS_LEFT,
+                !replay().view().isBegun(),
+                () -> "the graph is still there after it was pruned");
+    }
+
+    public boolean isPruned() {
+        return isPruned;
+    }
+
+    Optional<NameRecord> name() {
+        return name;
+    }
+
+    /** Returns how many names were freed. */
+    int expireName(long beforeMillis) {
+        if (name.filter(kept -> kept.endedMillis() < beforeMillis).isEmpty()) {
+            return 0;
+        }
+        name = Optional.empty();
+        return 1;
+    }
+
+    /** The catalogue's own history. */
+    List<CatalogueEvent> catalogueEvents() {
+        return catalogueEvents;
+    }
+
     public int size() {
         return events.size();
     }
 
-    GraphState replay() {
+    public GraphState replay() {
         GraphState state = new GraphState();
         seams.read(events.subList(deleted, events.size())).forEach(state::apply);
         return state;
@@ -68,14 +114,11 @@ public final class SimJournal {
     /** The inline result of a task in the event of a number, from 1 on. */
     byte[] inline(int task, long number) {
         GraphEvent event = number > events.size() || number <= deleted ? null : events.get((int) number - 1);
-        byte[] found = null;
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            found = inline(task, completed.completions());
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            found = inline(task, again.completions());
-        } else if (event instanceof GraphEvent.ResultsCarried carried) {
-            found = inline(task, carried.carried());
+        Map<Integer, byte[]> values = new HashMap<>();
+        if (event != null) {
+            InlineBatch.of(event).collect(Set.of(task), values);
         }
+        byte[] found = values.get(task);
         if (found == null) {
             throw new Violation(
                     Invariant.REPLAY_EQUALS_LIVE,
@@ -83,30 +126,6 @@ public final class SimJournal {
                     null);
         }
         return found;
-    }
-
-    private static byte @org.jspecify.annotations.Nullable [] inline(int task, Completions columns) {
-        int at = 0;
-        for (int row = 0; row < columns.count(); row++) {
-            int end = at + columns.inlineLengths()[row];
-            if (columns.tasks()[row] == task) {
-                return Arrays.copyOfRange(columns.inline(), at, end);
-            }
-            at = end;
-        }
-        return null;
-    }
-
-    private static byte @org.jspecify.annotations.Nullable [] inline(int task, GraphEvent.Carried carried) {
-        int at = 0;
-        for (int row = 0; row < carried.tasks().length; row++) {
-            int end = at + carried.lengths()[row];
-            if (carried.tasks()[row] == task) {
-                return Arrays.copyOfRange(carried.inline(), at, end);
-            }
-            at = end;
-        }
-        return null;
     }
 
     public JournalRules rules() {

@@ -3,32 +3,30 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
-import io.akkord.core.await.Given;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.replay.CleanUpTable;
-import io.akkord.core.supervisor.GraphScheduler;
-import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.workers.UnreadableResults;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.FaultKind;
-import io.akkord.simulation.workflow.NamedGraphs;
 import io.akkord.simulation.workflow.SignalLedger;
 import io.akkord.simulation.workflow.SignalLedger.Signal;
 import io.akkord.simulation.workflow.SimReplay;
 import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * What a graph has to do with besides its client and workers: senders of signals, other graphs, the runs of its schedule, and an operator
@@ -42,44 +40,50 @@ public final class SimOutside {
     private final World world;
     private final SimRandom dice;
     private final Set<Signal> answered = new HashSet<>();
-    private final NamedGraphs graphs;
+    private final SimRequests requests;
     private final SimPauses pauses;
     private long publications;
+    private long decisions;
+
+    /** The epoch of the failure whose retry has not been acknowledged yet, or 0. */
+    private long failedEpoch;
+
     private boolean hasCancelled;
     private boolean isRetryRefused;
 
-    SimOutside(World world, NamedGraphs graphs) {
+    SimOutside(World world) {
         this.world = world;
-        this.graphs = graphs;
+        this.requests = world.requests();
         this.pauses = new SimPauses(world);
         this.dice = new SimRandom(world.plan().seed() * 0x9E3779B97F4A7C15L + 0x07751DEL);
     }
 
     public void start() {
-        repeat(SimRandom.SECOND, () -> ifAwake(this::resolveDivergence));
+        repeat(SimRandom.SECOND, () -> requests.ifIdle(this::resolveDivergence));
+        repeat(PATIENCE, this::watchPassivation);
         if (world.plan().troubles().has(FaultKind.CHECKPOINT_DAMAGE)) {
-            repeat(SimRandom.SECOND, () -> ifAwake(this::declareLost));
+            repeat(SimRandom.SECOND, () -> requests.ifIdle(this::declareLost));
         }
         pauses.start();
         WorkflowRules workflow = world.workflow();
         if (workflow == null) {
             if (world.plan().seed() % 40 == 5) {
-                repeat(PATIENCE, () -> ifAwake(this::sendUnreadSignal));
+                repeat(PATIENCE, this::sendUnreadSignal);
             }
             return;
         }
-        graphs.submit(World.GRAPH, world.time().wallMillis());
-        repeat(PATIENCE, () -> graphs.anotherEnds(world.time().wallMillis()));
-        repeat(SimRandom.SECOND, () -> ifAwake(this::retry));
+
+        repeat(PATIENCE, () -> world.graphs().anotherEnds(world.time().wallMillis()));
+        repeat(SimRandom.SECOND, this::retry);
         if (dice.chance(0.25)) {
-            world.time().after(dice.nanos(2 * SimRandom.SECOND), () -> repeat(PATIENCE, () -> wakeAnd(this::cancel)));
+            world.time().after(dice.nanos(2 * SimRandom.SECOND), () -> repeat(PATIENCE, this::cancel));
         }
         repeat(
                 dice.oneOf(200, 700, 2_000) * SimRandom.MILLI,
                 () -> send(
                         workflow.signals().next(dice.oneOf(Workflow.SIGNALS), dice.chance(0.9)), workflow.signals()));
         if (dice.chance(0.25)) {
-            repeat(2 * SimRandom.SECOND, () -> ifAwake(this::schedule));
+            repeat(2 * SimRandom.SECOND, this::schedule);
         }
     }
 
@@ -92,32 +96,19 @@ public final class SimOutside {
         });
     }
 
-    private void ifAwake(Consumer<SimSupervisor> request) {
-        SimCoordinator coordinator = world.coordinator();
-        SimSupervisor supervisor = coordinator == null || coordinator.isFrozen() ? null : coordinator.supervisor();
-        if (supervisor != null) {
-            supervisor.tell(() -> request.accept(supervisor));
+    /** A passivated graph must be woken in time, and must refuse to be pruned. */
+    private void watchPassivation() {
+        if (world.runningCoordinator().isPresent()) {
+            world.wakeUps().check(world.time().wallMillis());
         }
-    }
-
-    /** Asks the supervisor, and wakes it for that if the graph is passivated. */
-    void wakeAnd(Consumer<SimSupervisor> request) {
-        SimCoordinator coordinator = world.coordinator();
-        if (coordinator != null && !coordinator.isFrozen()) {
-            coordinator.wakeIfPassivated();
+        if (world.wakeUps().isPassivated() && dice.chance(0.1)) {
+            requests.tell(new GraphCommand.PruneGraph(answer -> {}));
         }
-        ifAwake(request);
     }
 
     /** A cluster of the oldest version records a signal without its types. */
-    private void sendUnreadSignal(SimSupervisor supervisor) {
-        supervisor
-                .scheduler()
-                .waits()
-                .signal(
-                        new GraphEvent.SignalReceived(
-                                1, "unread", given(1), world.time().wallMillis()),
-                        List.of());
+    private void sendUnreadSignal() {
+        requests.ask(client -> new GraphCommand.SendSignal(1, "unread", List.of(), 1, 0, encode(1), client));
     }
 
     /** Sends a signal under its idempotency key until an answer arrives. A quarter of the answers are lost. */
@@ -125,111 +116,82 @@ public final class SimOutside {
         if (world.hasEnded() || answered.contains(signal)) {
             return;
         }
-        wakeAnd(supervisor -> receive(supervisor, signal, ledger));
+        long id = world.seams().signalId(signal.number());
+        List<String> types = world.seams().signalTypes(List.of((signal.fits() ? Long.class : String.class).getName()));
+        requests.ask(
+                client -> new GraphCommand.SendSignal(id, signal.name(), types, 1, 0, encode(signal.number()), client),
+                reply -> {
+                    if (reply instanceof ClientReply.Accepted accepted
+                            && accepted.status().epoch() > 0) {
+                        ledger.acknowledged(signal);
+                    }
+                    if (dice.chance(0.75)) {
+                        answered.add(signal);
+                    }
+                });
         world.time().after(PATIENCE, () -> send(signal, ledger));
     }
 
-    private void receive(SimSupervisor supervisor, Signal signal, SignalLedger ledger) {
-        GraphEvent.SignalReceived event = new GraphEvent.SignalReceived(
-                world.seams().signalId(signal.number()),
-                signal.name(),
-                given(signal.number()),
-                world.time().wallMillis());
-        List<String> types = world.seams().signalTypes(List.of((signal.fits() ? Long.class : String.class).getName()));
-        Optional<String> refusal = supervisor.scheduler().waits().signal(event, types);
-        Runnable answer = () -> {
-            if (refusal.isEmpty()) {
-                ledger.acknowledged(signal);
-            }
-            if (dice.chance(0.75)) {
-                answered.add(signal);
-            }
-        };
-        if (world.seams().acknowledgesAfterCommit()) {
-            supervisor.afterRecord(answer);
-        } else {
-            answer.run();
-        }
-    }
-
-    private static Given given(long number) {
-        return Given.of(new Value(number, Long.BYTES).encode(Long.BYTES));
+    private static byte[] encode(long number) {
+        return new Value(number, Long.BYTES).encode(Long.BYTES);
     }
 
     /** A service sets its schedule again and again, and sometimes with other times. */
-    private void schedule(SimSupervisor supervisor) {
+    private void schedule() {
         Schedule times = Schedule.every(dice.chance(0.8) ? "*/2 * * * * *" : "*/7 * * * * *");
-        supervisor
-                .scheduler()
-                .runs()
-                .set(new GraphEvent.ScheduleSet(
-                        times, new byte[] {1}, world.time().wallMillis()));
+        requests.ask(client ->
+                new GraphCommand.SetSchedule(times.cron(), times.zone().getId(), new byte[] {1}, client));
     }
 
-    /** The other graph is published anew all the time, so no two answers are the same. */
-    void takeResult(SimSupervisor supervisor, int task) {
-        Given value = given(SHARED_RESULTS + publications++);
-        world.time()
-                .after(
-                        dice.nanos(PATIENCE),
-                        () -> tell(
-                                supervisor, () -> supervisor.scheduler().waits().taken(task, value)));
+    /** Answers the supervisor in the name of another graph. A shared result is published anew all the time. */
+    void otherGraphReceives(GraphCommand command) {
+        ClientReply reply = command instanceof GraphCommand.SubmitGraph run
+                ? submitRun(run.life())
+                : new ClientReply.ResultInline(encode(SHARED_RESULTS + publications++));
+        if (!world.network().losesTransfer()) {
+            world.time().after(dice.nanos(PATIENCE), () -> ((GraphCommand.OfClient) command)
+                    .replyTo()
+                    .tell(reply));
+        }
     }
 
-    void submitRun(SimSupervisor supervisor, long dueMillis) {
+    private ClientReply submitRun(long dueMillis) {
         if (world.seams().submitsRuns()) {
             Objects.requireNonNull(world.workflow()).times().runSubmitted(dueMillis);
         }
-        world.time()
-                .after(
-                        dice.nanos(PATIENCE),
-                        () -> tell(
-                                supervisor, () -> supervisor.scheduler().runs().submitted("")));
-    }
-
-    private void tell(SimSupervisor asker, Runnable answer) {
-        SimCoordinator coordinator = world.coordinator();
-        if (coordinator != null) {
-            coordinator.happen(() -> asker.tell(answer));
-        }
+        return new ClientReply.Accepted(new GraphStatus(
+                new GraphId("run"), GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.empty()));
     }
 
     /** The operator knows what was deployed, and never abandons a call that the new code repeats with other arguments. */
     private void resolveDivergence(SimSupervisor supervisor) {
-        Divergences divergences = supervisor.scheduler().divergences();
-        divergences
+        supervisor
+                .scheduler()
+                .divergences()
                 .message()
-                .ifPresent(message -> divergences.resolve(
-                        message.contains(SimReplay.OTHER_ARGUMENTS)
-                                ? GraphHandle.Resolution.SAME_CALL
-                                : GraphHandle.Resolution.ABANDON_CALL,
-                        "somebody",
-                        world.time().wallMillis()));
+                .map(message -> message.contains(SimReplay.OTHER_ARGUMENTS)
+                        ? GraphHandle.Resolution.SAME_CALL
+                        : GraphHandle.Resolution.ABANDON_CALL)
+                .ifPresent(resolution -> requests.ask(
+                        client -> new GraphCommand.ResolveDivergence(++decisions, resolution, "somebody", client)));
     }
 
     /** The operator declares only those results lost whose files are really gone. */
     private void declareLost(SimSupervisor supervisor) {
-        UnreadableResults unreadable = supervisor.scheduler().unreadable();
-        int[] tasks = unreadable.tasks();
-        if (Arrays.stream(tasks).allMatch(task -> world.checkpoints().read(task) == null)) {
+        int[] tasks = supervisor.scheduler().unreadable().tasks();
+        if (tasks.length > 0
+                && Arrays.stream(tasks).allMatch(task -> world.checkpoints().read(task) == null)) {
             Arrays.stream(tasks).forEach(world.journal().rules()::declaredLost);
-            unreadable.declareLost("somebody");
+            requests.ask(client -> new GraphCommand.DeclareLost(++decisions, "somebody", client));
         }
     }
 
-    private void cancel(SimSupervisor supervisor) {
+    private void cancel() {
         hasCancelled = true;
-        if (world.seams().cleansUp()) {
-            supervisor
-                    .scheduler()
-                    .interventions()
-                    .requestCancel("not needed any more", world.time().wallMillis());
-        } else {
-            supervisor
-                    .scheduler()
-                    .interventions()
-                    .cancel("not needed any more", world.time().wallMillis());
-        }
+        String reason = "not needed any more";
+        requests.ask(client -> world.seams().cleansUp()
+                ? new GraphCommand.RequestCancel(reason, client)
+                : new GraphCommand.CancelGraph(reason, client));
     }
 
     boolean hasCancelled() {
@@ -242,53 +204,65 @@ public final class SimOutside {
         return workflow != null && workflow.resumptions() < MOST_RETRIES && !isRetryRefused;
     }
 
-    private void retry(SimSupervisor supervisor) {
+    /** The request is repeated until the next supervisor acknowledges it. */
+    private void retry() {
         if (world.journal().rules().outcome() == GraphStatus.State.FAILED && wantsRetry()) {
-            supervisor
-                    .scheduler()
-                    .interventions()
-                    .retry("somebody", world.time().wallMillis())
-                    .ifPresent(refusal -> {
-                        require(
-                                Invariant.OUTCOME_IS_RIGHT,
-                                refusal.equals(CleanUpTable.CLEANED_UP),
-                                () -> "a retry is refused: " + refusal);
-                        isRetryRefused = true;
-                    });
+            failedEpoch = world.journal().rules().epoch();
+        }
+        if (failedEpoch > 0) {
+            requests.ask(client -> new GraphCommand.RetryGraph(failedEpoch, "somebody", client), this::retryAnswered);
+        }
+    }
+
+    private void retryAnswered(ClientReply reply) {
+        if (reply instanceof ClientReply.Refused refused) {
+            require(
+                    Invariant.OUTCOME_IS_RIGHT,
+                    refused.message().equals(CleanUpTable.CLEANED_UP) || world.hasEnded(),
+                    () -> "a retry is refused: " + refused.message());
+            isRetryRefused = true;
+        } else if (reply instanceof ClientReply.Accepted) {
+            failedEpoch = 0;
         }
     }
 
     /** A fact of a workflow is durable. */
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.GraphCompleted end) {
-            graphs.ended(
-                    World.GRAPH, world.seams().mayResume(end.outcome() == GraphStatus.State.FAILED), end.wallMillis());
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            graphs.resumed(World.GRAPH);
+        if (event instanceof GraphEvent.GraphPruned) {
+            require(Invariant.NAME_PROTECTS, world.hasEnded(), () -> "the history is pruned before its retry");
         } else if (event instanceof GraphEvent.RetryScheduled) {
             pauses.retryScheduled();
         }
     }
 
-    /** Long after the end of a workflow other graphs have gone by. Its history is pruned if the policy says so, and it is submitted again. */
+    /** Long after the graph's end, other graphs push it out of the catalogue unless it has failed. Then it is submitted again. */
     public void retire() {
-        if (world.workflow() == null) {
+        if (!world.journal().isPruned() && !world.journal().replay().view().isSubmitted()) {
             return;
         }
-        long now = world.time().wallMillis();
-        IntStream.rangeClosed(0, NamedGraphs.RETENTION.keepGraphs()).forEach(later -> graphs.anotherEnds(now + later));
-        if (!graphs.hasHistory(World.GRAPH)) {
-            world.journal()
-                    .commit(new GraphScheduler(
-                                    world.journal().replay(), world.plan().settings())
-                            .prune(now)
-                            .orElseThrow()
-                            .events());
-            require(
-                    Invariant.NOTHING_IS_LEFT,
-                    !world.journal().replay().view().isBegun(),
-                    () -> "the graph is still there after it was pruned");
+        SimCatalogue catalogue = world.runningCoordinator().orElseThrow().catalogue();
+        long deadline = world.time().now() + 60 * SimRandom.SECOND;
+        while (catalogue.hasGraph() && world.journal().rules().outcome() != GraphStatus.State.FAILED) {
+            require(Invariant.NOTHING_IS_LEFT, world.time().now() < deadline, () -> "the graph is never pruned");
+            world.graphs().anotherEnds(world.time().wallMillis());
+            world.time().runFor(PATIENCE);
         }
-        graphs.submit(World.GRAPH, now);
+        if (world.journal().isPruned()) {
+            submitAgain();
+        }
+    }
+
+    private void submitAgain() {
+        byte[] segment = SegmentCodec.encode(world.tasks().segments().get(0));
+        List<ClientReply> replies = new ArrayList<>();
+        requests.ask(
+                client -> new GraphCommand.SubmitGraph(
+                        1, SegmentCodec.digest(segment), world.plan().options(), false, 0, segment, client),
+                replies::add);
+        world.time().runFor(PATIENCE);
+        require(
+                Invariant.NAME_PROTECTS,
+                replies.stream().anyMatch(ClientReply.Accepted.class::isInstance),
+                () -> "a repeated submission is answered with " + replies);
     }
 }

@@ -1,9 +1,8 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.supervisor.waits.GraphPause;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.FaultKind;
-import java.util.function.Consumer;
 
 /**
  * An operator who, in some runs with crashing workers, pauses the graph a few times and expedites its retries. It has dice of its
@@ -32,11 +31,8 @@ final class SimPauses {
 
     void retryScheduled() {
         if (isOnCall) {
-            world.time()
-                    .after(
-                            dice.nanos(SimRandom.MILLI),
-                            () -> act(
-                                    pausing -> pausing.retryNow(BY, world.time().wallMillis())));
+            world.time().after(dice.nanos(SimRandom.MILLI), () -> world.requests()
+                    .ask(client -> new GraphCommand.RetryNow(BY, client)));
         }
     }
 
@@ -47,16 +43,11 @@ final class SimPauses {
                 return;
             }
             if (world.journal().rules().isPaused()) {
-                act(pausing -> pausing.unpause(BY, world.time().wallMillis()));
+                world.requests().ask(client -> new GraphCommand.UnpauseGraph(BY, client));
             } else if (begun++ < PAUSES) {
-                act(pausing -> pausing.pause(BY, "", world.time().wallMillis()));
+                world.requests().ask(client -> new GraphCommand.PauseGraph(BY, "", client));
             }
             actLater();
         });
-    }
-
-    private void act(Consumer<GraphPause> request) {
-        world.outside()
-                .wakeAnd(supervisor -> request.accept(supervisor.scheduler().pausing()));
     }
 }

@@ -17,12 +17,14 @@ import io.akkord.core.worker.state.WorkerPort;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.store.SimResultStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A worker's effects: slots, result store, fetches. What outlives its actor system. */
@@ -113,7 +115,7 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public Set<String> unreachable() {
-        return worker.peers().unanswered();
+        return new TreeSet<>(worker.peers().unanswered(worker.awakeNanos()));
     }
 
     @Override
@@ -249,13 +251,14 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public void dropGraph(String graph) {
-        closeGraph(graph);
+        results.clear();
+        operations.clear();
     }
 
     @Override
     public void closeGraph(String graph) {
-        results.clear();
-        operations.clear();
+        dropGraph(graph);
+        worker.forgetGraph(graph);
     }
 
     Failure failure(TaskRow row, String why) {

@@ -2,365 +2,236 @@ package io.akkord.simulation.cluster;
 
 import static io.akkord.simulation.check.Checks.require;
 
-import io.akkord.core.collection.ByteList;
-import io.akkord.core.collection.IntList;
-import io.akkord.core.liveness.WorkerDeath;
-import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.message.ToWorker;
+import io.akkord.api.GraphId;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.PrunedGraph;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.GraphScheduler;
-import io.akkord.core.supervisor.RunAhead;
 import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.GraphFiles;
+import io.akkord.core.supervisor.host.GraphHistory;
+import io.akkord.core.supervisor.host.HeldEvents;
+import io.akkord.core.supervisor.host.SupervisorHost;
+import io.akkord.core.supervisor.host.SupervisorSettings;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
+import io.akkord.core.supervisor.lifecycle.SupervisorMailbox;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.status.StateInspector;
+import io.akkord.core.time.Timers;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.engine.SimRandom;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.akkord.simulation.engine.SimTimers;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * One life of the graph's supervisor, as the event-sourced actor has it: while facts are being made durable everything
- * that arrives waits, and what a decision instructs is carried out only after its facts, unless {@link RunAhead} allows it.
- */
-public final class SimSupervisor {
-
+/** Hosts one production {@link Supervisor}, and commits its events to the simulated journal. */
+public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Owner {
     private final World world;
     private final SimCoordinator home;
     private final GraphState state;
-    private final StateInspector truth;
-    private final GraphScheduler scheduler;
-    private final SimLinks links;
-    private final ArrayDeque<Runnable> stash = new ArrayDeque<>();
-    private final List<Runnable> afterRecord = new ArrayList<>();
-
-    /** The replies that wait for a commit without asking for one. */
-    private final List<Runnable> deferred = new ArrayList<>();
-
-    private final RunAhead ahead;
-    private boolean commitDue;
-    private boolean over;
-    private boolean committing;
-    private boolean decideAsked;
+    private final SimTimers process;
+    private final SupervisorMailbox mailbox;
+    private final SimWorkerAccess workers;
+    private final SimStorage storage;
+    private final Recipient<GraphCommand> self = this::tellLater;
+    private final Supervisor supervisor;
+    private List<GraphEvent> lastCommit = List.of();
+    private long committedEvent;
+    private boolean hasCrashed;
 
     SimSupervisor(World world, SimCoordinator home) {
         this.world = world;
         this.home = home;
         this.state = world.journal().replay();
-        this.ahead = new RunAhead(state.view());
-        if (world.seams().inheritsHeldEvents()) {
-            world.held().events().forEach(state::apply);
-            ahead.hold(world.held().events());
-            commitDue = ahead.isHolding();
-        }
-        this.truth = new StateInspector(state);
-        this.scheduler = new GraphScheduler(state, world.plan().settings());
-        this.links = new SimLinks(world, scheduler);
-        scheduler.raiseVersion(world.version());
-    }
+        this.committedEvent = state.view().eventNumber();
+        this.process =
+                new SimTimers(world.time(), home, home::awakeTime, !world.plan().isExact()) {
+                    /** The mailbox is drained at once. It is the supervisor's messages to itself that take time. */
+                    @Override
+                    public void execute(Runnable drain) {
+                        drain.run();
+                    }
 
-    void start() {
+                    @Override
+                    public long wallMillis() {
+                        return world.seams().decidesAt(super.wallMillis());
+                    }
+                };
+        this.mailbox = new SupervisorMailbox(process, this);
+        this.workers = new SimWorkerAccess(world, home, mailbox);
+        this.storage = new SimStorage(world, process);
+        this.supervisor = new Supervisor(World.ID, state, this);
         world.lifeBegins();
-        scheduler.start("coordinator", world.time().wallMillis(), home.awakeTime());
-        home.after(0, () -> tell(() -> {}));
-        if (!world.plan().isExact()) {
-            tick();
-        }
+        mailbox.start(supervisor);
     }
 
-    /** Whatever it was doing; what it has recorded so far is what the next life will find. */
-    void end() {
-        over = true;
-        if (!committing && !decideAsked && !ahead.isHolding() && world.plan().checksAll()) {
-            StateChecks.checkReplay(world, state);
-        }
+    /** Whether the whole state is committed, so that the next command is handled at once. */
+    public boolean isIdle() {
+        return !mailbox.isCommitting() && state.view().eventNumber() == committedEvent;
     }
 
-    public boolean isCommitting() {
-        return committing;
-    }
-
-    public GraphScheduler scheduler() {
-        return scheduler;
+    /** For looking only, since all changes arrive as commands. */
+    GraphScheduler scheduler() {
+        return supervisor.scheduler();
     }
 
     public GraphState state() {
         return state;
     }
 
-    /** A message for the actor: waits while facts are being made durable; then it is time to decide. */
-    public void tell(Runnable message) {
-        if (over || scheduler.interventions().handsOver()) {
+    void deliver(GraphCommand command) {
+        if (mailbox.isCommitting() || !world.seams().handles(supervisor, command)) {
+            mailbox.tell(command);
+        }
+    }
+
+    private void tellLater(GraphCommand command) {
+        process.later(world.delay(50 * SimRandom.MICRO, 0), () -> mailbox.tell(command));
+    }
+
+    /** Loses the mailbox and any commit that is under way. */
+    void crash() {
+        hasCrashed = true;
+        mailbox.stop();
+    }
+
+    @Override
+    public void commit(List<GraphEvent> events, Runnable confirmed) {
+        events.forEach(event -> SimTrace.log(world, () -> "decided " + SimTrace.show(event)));
+        lastCommit = events;
+        if (!world.seams().waitsForCommit(events, storage)) {
+            process.later(0, confirmed);
             return;
         }
-        if (committing) {
-            stash.add(message);
-            return;
-        }
-        message.run();
-        if (!decideAsked) {
-            decideAsked = true;
-            home.after(world.delay(50 * SimRandom.MICRO, 0), () -> {
-                decideAsked = false;
-                decide();
-            });
-        }
+        long latency = world.plan().cluster().commitNanos();
+        process.later(world.delay(latency, latency), () -> append(events, confirmed));
     }
 
-    /** A reply that is given when everything so far is durable. */
-    void afterRecord(Runnable reply) {
-        afterRecord.add(reply);
-    }
-
-    /** As {@link #afterRecord}, for a caller that waits for the graph's result anyway. */
-    void afterNextCommit(Runnable reply) {
-        deferred.add(reply);
-    }
-
-    private void tick() {
-        home.after(100 * SimRandom.MILLI, () -> {
-            if (!over) {
-                links.tick();
-                tell(this::proposePassivation);
-                tick();
-            }
-        });
-    }
-
-    private void proposePassivation() {
-        if (world.workflow() != null && world.dice().chance(0.2)) {
-            scheduler.passivation().propose(0);
-        }
-    }
-
-    void deaths(List<WorkerDeath> dead) {
-        if (!dead.isEmpty()) {
-            tell(() -> scheduler.died(dead));
-        }
-    }
-
-    void workers(List<WorkerInfo> present, Set<String> leaving) {
-        deaths(world.deaths().known());
-        tell(() -> {
-            scheduler.workers(present);
-            scheduler.leaving(leaving);
-        });
-    }
-
-    void frame(
-            String workerId,
-            long epoch,
-            long registration,
-            long number,
-            @Nullable ToSupervisor content,
-            long acknowledged) {
-        tell(() -> links.receive(workerId, epoch, registration, number, content, acknowledged, this::received));
-    }
-
-    private void received(int worker, ToSupervisor message) {
-        SimTrace.log(world, () -> "from #" + worker + ": " + SimTrace.show(message));
-        world.noteMessage(message);
-        ToSupervisor heard = world.seams().heard(truth, worker, message);
-        if (heard != null) {
-            scheduler.received(worker, heard);
-        }
-    }
-
-    private void decide() {
-        if (over || committing) {
-            return;
-        }
-        if (world.plan().troubles().deathsKnown()) {
-            scheduler.knownDead(knownDead());
-        }
-        scheduler.raiseVersion(world.version());
-        compactIfDue();
-        Decision fresh = scheduler.decide(
-                home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
-        if (runsAhead(fresh)) {
-            hold(fresh);
-            return;
-        }
-        commitDue = false;
-        Decision decision = ahead.withHeld(fresh);
-        if (decision.events().isEmpty()) {
-            carryOut(decision);
-            return;
-        }
-        decision.events().forEach(event -> SimTrace.log(world, () -> "decided " + SimTrace.show(event)));
-        committing = true;
-        if (!world.seams().waitsForCommit()) {
-            instruct(decision);
-        }
-        long commit = world.plan().cluster().commitNanos();
-        home.after(world.delay(commit, commit), () -> committed(decision));
-    }
-
-    private boolean runsAhead(Decision decision) {
-        return world.plan().isOneProcess()
-                && !commitDue
-                && (ahead.isHolding() || !decision.events().isEmpty())
-                && (afterRecord.isEmpty() || !world.seams().commitsForAnswers())
-                && world.seams().runsAhead(decision, ahead.allows(decision));
-    }
-
-    private void hold(Decision decision) {
-        if (!ahead.isHolding()) {
-            home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true));
-            new SimFaults(world).whileEventsAreHeld(this);
-        }
-        decision.events().forEach(event -> SimTrace.log(world, () -> "holds " + SimTrace.show(event)));
-        ahead.hold(decision.events());
-        decision.events().forEach(world.held()::add);
-        instruct(decision);
-        answer(afterRecord);
-    }
-
-    private void compactIfDue() {
-        if (!ahead.isHolding() && scheduler.compaction().isDue(world.plan().compaction())) {
-            Map<Integer, byte[]> carried = new TreeMap<>();
-            for (int task : scheduler.compaction().wanted()) {
-                carried.put(
-                        task, world.journal().inline(task, scheduler.results().inlineEvent(task)));
-            }
-            scheduler.compaction().record(carried, world.time().wallMillis());
-        }
-    }
-
-    private Set<String> knownDead() {
-        return scheduler.missingWorkers().stream()
-                .filter(id -> {
-                    SimWorker worker = world.worker(id);
-                    return worker != null && !worker.isAlive();
-                })
-                .collect(Collectors.toSet());
-    }
-
-    private void committed(Decision decision) {
-        if (over) {
-            return;
-        }
-        world.journal().commit(decision.events());
-        ahead.committed();
-        world.held().committed(decision.events());
+    private void append(List<GraphEvent> events, Runnable confirmed) {
+        world.journal().commit(events);
+        world.held().committed(events);
+        committedEvent = state.view().eventNumber();
         if (!world.plan().isExact()) {
-            decision.events().forEach(world.blame()::accept);
+            events.forEach(world.blame()::accept);
         }
-        decision.events().forEach(world.code()::accept);
+        events.forEach(world.code()::accept);
         if (!world.isCalm() && world.dice().chance(world.plan().troubles().crashAtCommit())) {
-            StateChecks.checkReplay(world, state);
             home.killSupervisor();
             return;
         }
-        home.after(world.delay(100 * SimRandom.MICRO, 0), () -> {
-            if (!over) {
-                committing = false;
-                StateChecks.afterCommit(world, state, scheduler);
-                carryOut(decision);
-                if (scheduler.interventions().handsOver()) {
-                    home.killSupervisor();
-                    return;
-                }
-                scheduler.passivation().wakeMillis().ifPresent(home::passivate);
-                while (!stash.isEmpty() && !committing) {
-                    tell(stash.remove());
-                }
-            }
+        process.later(world.delay(100 * SimRandom.MICRO, 0), () -> {
+            StateChecks.afterCommit(world, state, scheduler());
+            confirmed.run();
         });
     }
 
-    private void carryOut(Decision decision) {
-        if (decision.events().isEmpty() || world.seams().waitsForCommit()) {
-            instruct(decision);
+    @Override
+    public boolean intercepts(GraphCommand command) {
+        if (command instanceof GraphCommand.PruneGraph request) {
+            return prune(request);
         }
-        answer(afterRecord);
-        answer(deferred);
+        Optional<NameRecord> name = world.journal().name();
+        if (name.isPresent() && command instanceof GraphCommand.OfClient request) {
+            request.replyTo().tell(new PrunedGraph().answer(name.get(), command));
+            return true;
+        }
+        return false;
     }
 
-    private void answer(List<Runnable> waiting) {
-        List<Runnable> replies = List.copyOf(waiting);
-        waiting.clear();
-        for (Runnable reply : replies) {
-            world.held().answersClient();
-            reply.run();
-        }
-    }
-
-    private void instruct(Decision decision) {
-        for (Instruction instruction : decision.instructions()) {
-            if (instruction instanceof Instruction.Send send) {
-                send(send.worker(), send.message());
-            } else if (instruction instanceof Instruction.OpenLink open) {
-                links.open(open.worker(), open.info());
-            } else if (instruction instanceof Instruction.CloseLink close) {
-                links.close(close.worker());
-            } else if (instruction instanceof Instruction.Supply supply) {
-                supply(supply.worker(), supply.tasks());
-            } else if (instruction instanceof Instruction.TakeResult take) {
-                world.outside().takeResult(this, take.task());
-            } else if (instruction instanceof Instruction.SubmitRun run) {
-                world.outside().submitRun(this, run.dueMillis());
-            } else if (instruction instanceof Instruction.Warn warn) {
-                require(
-                        Invariant.RESULT_IS_RIGHT,
-                        warn.text().contains("has diverged")
-                                || warn.text().contains("not been read")
-                                || (warn.text().contains("the next attempt")
-                                        && decision.events().stream()
-                                                .anyMatch(GraphEvent.RetryScheduled.class::isInstance)),
-                        () -> "a warning without reason: " + warn.text());
+    private boolean prune(GraphCommand.PruneGraph request) {
+        if (state.view().isBegun()) {
+            Optional<NameRecord> name = storage.nameOf(state.view());
+            Optional<Decision> pruning = world.seams().prunes(supervisor);
+            if (pruning.isEmpty()) {
+                return false;
             }
+            world.journal().prune(pruning.get().events(), name);
         }
-        links.flush();
+        request.replyTo().tell(new CatalogueCommand.GraphGone(World.GRAPH));
+        mailbox.stop();
+        return true;
     }
 
-    private void send(int worker, ToWorker message) {
-        ToWorker instructed = world.seams().instructed(truth, worker, message);
-        if (instructed == null) {
-            return;
+    @Override
+    public void stopped(List<GraphCommand> unhandled) {
+        SimTrace.log(world, () -> hasCrashed ? "the supervisor crashes" : "the supervisor stops");
+        process.stop();
+        if (!lastCommit.isEmpty()
+                && state.view().eventNumber() == committedEvent
+                && world.plan().checksAll()) {
+            StateChecks.checkReplay(world, state);
         }
-        if (instructed instanceof ToWorker.Recorded recorded) {
-            for (int task : recorded.tasks()) {
-                require(
-                        Invariant.COMMITTED_BEFORE_TOLD,
-                        world.journal().rules().isRecorded(task) || world.held().hasCompletion(task),
-                        () -> "task " + task + " is acknowledged before it is recorded");
-            }
-        }
-        links.send(worker, instructed);
+        home.supervisorStopped(hasCrashed ? List.of() : unhandled);
     }
 
-    /** Reads inline results from the journal, which takes a while. */
-    private void supply(int worker, int[] tasks) {
-        Map<Integer, byte[]> found = new TreeMap<>();
-        for (int task : tasks) {
-            long event = scheduler.results().inlineEvent(task);
-            if (event > 0) {
-                found.put(task, world.journal().inline(task, event));
-            }
-        }
-        home.after(world.delay(5 * SimRandom.MILLI, 0), () -> tell(() -> supplied(worker, found)));
+    @Override
+    public void log(System.Logger.Level level, String message) {
+        SimTrace.log(world, () -> level + " " + message);
+        require(
+                Invariant.RESULT_IS_RIGHT,
+                level == System.Logger.Level.INFO || isExpected(message),
+                () -> "a warning without reason: " + message);
     }
 
-    private void supplied(int worker, Map<Integer, byte[]> found) {
-        IntList tasks = new IntList();
-        IntList lengths = new IntList();
-        ByteList values = new ByteList();
-        found.forEach((task, value) -> {
-            tasks.add(task);
-            lengths.add(value.length);
-            values.addAll(value, 0, value.length);
-        });
-        if (links.has(worker)) {
-            links.send(worker, new ToWorker.SupplyInputs(tasks.toArray(), lengths.toArray(), values.toArray()));
-            links.flush();
-        }
+    private boolean isExpected(String warning) {
+        return Stream.of("has diverged", "not been read", " has failed: ", SimStorage.UNAVAILABLE)
+                        .anyMatch(warning::contains)
+                || Stream.of(Condition.values()).anyMatch(condition -> warning.contains(": " + condition.word() + ": "))
+                || (warning.contains("the next attempt")
+                        && lastCommit.stream().anyMatch(GraphEvent.RetryScheduled.class::isInstance));
+    }
+
+    @Override
+    public void tell(GraphId other, GraphCommand command) {
+        world.outside().otherGraphReceives(command);
+    }
+
+    @Override
+    public SupervisorSettings settings() {
+        return home.settings();
+    }
+
+    @Override
+    public GraphHistory history() {
+        return storage;
+    }
+
+    @Override
+    public GraphFiles files() {
+        return storage;
+    }
+
+    @Override
+    public HeldEvents heldEvents() {
+        return storage;
+    }
+
+    @Override
+    public int clusterVersion() {
+        return world.version();
+    }
+
+    @Override
+    public Recipient<GraphCommand> self() {
+        return self;
+    }
+
+    @Override
+    public SimWorkerAccess workers() {
+        return workers;
+    }
+
+    @Override
+    public Timers timers() {
+        return mailbox;
+    }
+
+    @Override
+    public Recipient<CatalogueCommand> catalogue() {
+        return home.catalogue().address();
     }
 }

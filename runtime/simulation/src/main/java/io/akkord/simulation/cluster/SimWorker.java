@@ -1,14 +1,17 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.message.ToPeer;
+import io.akkord.core.lease.LeaseTimes;
+import io.akkord.core.liveness.SleeplessTime;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.LocalPeerFrame;
+import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.core.worker.WorkerCore;
+import io.akkord.core.worker.link.PeerLinks;
 import io.akkord.core.worker.slots.WorkerSettings;
-import io.akkord.simulation.cluster.Seams.Fence;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** A worker's process: the core, slots and results, and the actor system around them, which may start anew. */
 public final class SimWorker extends SimProcess {
 
-    private static final int WINDOW = 8;
     static final Map<String, Integer> RESOURCES = Map.of("memory", 3);
     private static final int TICKS_A_SECOND = 10;
     /** Completions gather over some flushes. */
     private static final int FLUSHES_WITH_A_SILENT_ONE = 4;
-
-    private record Link(long epoch, long registration, SimLinkEnd<ToSupervisor, ToWorker> end) {}
 
     private final World world;
     private final int number;
@@ -30,13 +30,13 @@ public final class SimWorker extends SimProcess {
     private final SimPort port;
     private final WorkerCore core;
     private final boolean upgraded;
+    private final SleeplessTime sleepless;
+    private final LeaseTimes leases = new LeaseTimes(this::leaseNanos);
+    private final Map<String, Long> epochs = new HashMap<>();
     private long incarnation;
-    private final SimLease lease;
-    private long highestEpoch;
-    private SimPeers peers;
-    private @Nullable Link link;
-    /** Whether the first message of the link has arrived. Only with that does a real worker take the link for its own. */
-    private boolean hasHeard;
+    private SimLeaseHolder lease;
+    private SimWorkerLinks links;
+    private boolean isCutOff;
 
     private boolean flushAsked;
     private @Nullable Runnable whenLeft;
@@ -50,8 +50,9 @@ public final class SimWorker extends SimProcess {
         this.upgraded = world.code().isUpgraded();
         this.id = "worker-" + number;
         this.port = new SimPort(world, this);
-        this.lease = new SimLease(world, this);
-        this.peers = new SimPeers(world, this, 0);
+        this.sleepless = new SleeplessTime(world.time().now(), world.time().wallMillis());
+        this.lease = new SimLeaseHolder(world, this, leases);
+        this.links = new SimWorkerLinks(world, this, epochs, leases);
         WorkerSettings settings = new WorkerSettings(
                 world.plan().cluster().slots(), RESOURCES, world.plan().unrecordedLimit(), 1 << 20);
         this.core = new WorkerCore(settings, world.seams().port(port));
@@ -77,7 +78,7 @@ public final class SimWorker extends SimProcess {
     void start() {
         startSystem();
         if (!world.plan().isExact()) {
-            every(500 * SimRandom.MILLI, lease::beat);
+
             every(100 * SimRandom.MILLI, this::tick);
         }
     }
@@ -86,18 +87,18 @@ public final class SimWorker extends SimProcess {
     void startSystem() {
         incarnation = world.time().now() + 1;
         SimTrace.log(world, () -> id + " starts its system");
-        lease.forget();
-        peers = new SimPeers(world, this, incarnation);
-        link = null;
+        lease.crash();
+        lease = new SimLeaseHolder(world, this, leases);
+        links = new SimWorkerLinks(world, this, epochs, leases);
         flushAsked = false;
         core.reattached();
-        actorAfter(world.delay(20 * SimRandom.MILLI, 0), lease::beat);
+        actorAfter(world.delay(20 * SimRandom.MILLI, 0), lease::findCoordinator);
     }
 
     /** It is told to leave: it says so, and ends when it may. */
     void leave(Runnable left) {
         whenLeft = left;
-        lease.beat();
+        lease.client.announceLeave();
     }
 
     boolean isLeaving() {
@@ -106,17 +107,17 @@ public final class SimWorker extends SimProcess {
 
     /** Whether a supervisor knows it. */
     boolean isLinked() {
-        return link != null;
+        return !links.supervisors.isEmpty();
     }
 
     private void leaveIfItMay() {
         Runnable left = whenLeft;
-        if (left != null && link != null && core.mayLeave()) {
+        if (left != null && isLinked() && core.mayLeave()) {
             SimTrace.log(world, () -> id + " leaves");
             if (!CoreInspector.hasGraph(core, World.GRAPH)) {
                 world.journal().rules().leftUnheard(id);
             }
-            lease.toCoordinator(coordinator -> coordinator.left(id));
+            lease.client.stop();
             die();
             left.run();
         }
@@ -135,14 +136,30 @@ public final class SimWorker extends SimProcess {
         return incarnation;
     }
 
-    SimLease lease() {
-        return lease;
+    /** While it is cut off, nothing passes between this worker and the coordinator. */
+    void cutOff(boolean value) {
+        isCutOff = value;
+    }
+
+    boolean isCutOff() {
+        return isCutOff;
+    }
+
+    /** The monotonic clock stands while the machine sleeps, but not while only the worker is stopped. */
+    long leaseNanos() {
+        long monotonic =
+                world.plan().machinesSleep() ? awakeNanos() : world.time().now();
+        return world.seams().leaseTime(sleepless, monotonic, world.time().wallMillis());
+    }
+
+    void forgetGraph(String graph) {
+        epochs.remove(graph);
+        leases.forget(graph);
     }
 
     /** Whether its lease has certainly not ended. */
     boolean isCounted() {
-        boolean linked = link != null && hasHeard && link.registration() == lease.registration();
-        return world.plan().isExact() || (linked && lease.isCertain());
+        return world.plan().isExact() || world.seams().trusts(leases);
     }
 
     public SimPort port() {
@@ -153,8 +170,8 @@ public final class SimWorker extends SimProcess {
         return core;
     }
 
-    SimPeers peers() {
-        return peers;
+    PeerLinks peers() {
+        return links.peers;
     }
 
     /** To the present actor, if it is still the one when the time comes. */
@@ -196,10 +213,8 @@ public final class SimWorker extends SimProcess {
         }
         core.flush();
         port.slots().fill();
-        peers.flush();
-        if (link != null) {
-            link.end().flush(world.time().now());
-        }
+        links.peers.flush(awakeNanos());
+        links.supervisors.flush(world.time().now());
     }
 
     private void tick() {
@@ -209,92 +224,41 @@ public final class SimWorker extends SimProcess {
         }
         leaveIfItMay();
         core.report();
-        peers.tick();
-        if (link != null) {
-            link.end().tick(world.time().now());
-        }
+        lease.findCoordinator();
+        links.peers.tick(awakeNanos());
+        links.supervisors.tick(world.time().now());
         askFlush();
     }
 
-    void supervisorFrame(
-            long toIncarnation,
-            long epoch,
-            long frameRegistration,
-            long frame,
-            @Nullable ToWorker content,
-            long acknowledged) {
-        Seams seams = world.seams();
-        if (!seams.passes(Fence.INCARNATION_AT_WORKER, toIncarnation == incarnation)
-                || !seams.passes(Fence.EPOCH_AT_WORKER, epoch >= highestEpoch)) {
-            return;
+    /** Sends a frame to this worker. A peer's frame also reaches a later actor system, which has to reject it. */
+    void send(long toIncarnation, WorkerCommand command) {
+        WorkerCommand frame = SimWorkerLinks.local(command);
+        if (world.seams().sends(id, frame)) {
+            world.network().carry(this, () -> {
+                if (toIncarnation == incarnation || frame instanceof LocalPeerFrame) {
+                    links.receive(world.seams().arrives(id, frame));
+                    askFlush();
+                }
+            });
         }
-        Link present = link;
-        if (present == null
-                || present.epoch() < epoch
-                || (present.epoch() == epoch && present.registration() < frameRegistration)) {
-            present = new Link(epoch, frameRegistration, end(epoch, frameRegistration));
-            link = present;
-            hasHeard = false;
-            highestEpoch = epoch;
-        }
-        if (seams.passes(Fence.REGISTRATION_AT_WORKER, present.registration() == frameRegistration)) {
-            present.end()
-                    .receive(frame, content, acknowledged, world.time().now())
-                    .forEach(this::received);
-            askFlush();
-        }
-    }
-
-    private void received(ToWorker message) {
-        SimTrace.log(world, () -> id + " takes " + SimTrace.show(message));
-        world.noteMessage(message);
-        hasHeard = true;
-        ToWorker taken = world.seams().taken(id, message);
-        if (taken == null) {
-            return;
-        }
-        if (taken instanceof ToWorker.Dispatch dispatch) {
-            world.statistics().accepted(dispatch.tasks().length);
-        } else if (taken instanceof ToWorker.Recorded recorded) {
-            world.statistics().recorded(recorded.tasks().length);
-        }
-        core.received(World.GRAPH, taken);
-    }
-
-    private SimLinkEnd<ToSupervisor, ToWorker> end(long epoch, long ofRegistration) {
-        return world.seams()
-                .link(
-                        WINDOW,
-                        (frame, content, acknowledged) -> lease.toCoordinator(coordinator ->
-                                coordinator.workerFrame(id, epoch, ofRegistration, frame, content, acknowledged)));
-    }
-
-    void peerFrame(
-            String from,
-            long fromIncarnation,
-            long toIncarnation,
-            long frame,
-            @Nullable ToPeer content,
-            long acknowledged) {
-        peers.receive(from, fromIncarnation, toIncarnation, frame, content, acknowledged);
-        askFlush();
     }
 
     void toSupervisor(ToSupervisor message) {
         SimTrace.log(world, () -> id + " says " + SimTrace.show(message));
         ToSupervisor said = world.seams().reported(id, message);
-        if (link != null && said != null) {
-            link.end().send(said);
+        if (said != null) {
+            world.noteMessage(said);
+            links.supervisors.send(World.GRAPH, said);
         }
     }
 
     boolean hasRoomToSupervisor() {
-        return link != null && link.end().hasRoom();
+        return links.supervisors.hasRoom(World.GRAPH);
     }
 
     @Override
     public String toString() {
         return id + (isAlive() ? isFrozen() ? " frozen " : " " : " dead ") + CoreInspector.describe(core) + "running "
-                + core.running() + ", link " + (link == null ? "none" : link.epoch() + "/" + link.registration());
+                + core.running() + ", epochs " + epochs;
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -9,6 +10,7 @@ import io.akkord.simulation.check.HeldEventRules;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Oracle;
 import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.check.WakeRules;
 import io.akkord.simulation.engine.FairNetwork;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
@@ -16,6 +18,7 @@ import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.FaultKind;
 import io.akkord.simulation.scenario.Plan;
+import io.akkord.simulation.store.SimCheckpoints;
 import io.akkord.simulation.workflow.NamedGraphs;
 import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class World {
 
     public static final String GRAPH = "simulated";
+    static final GraphId ID = new GraphId(GRAPH);
 
     private final Plan plan;
     private final Tasks tasks;
@@ -49,6 +54,9 @@ public final class World {
     private final @Nullable WorkflowRules workflow;
     private final SimOutside outside;
     private final HeldEventRules held;
+    private final NamedGraphs graphs;
+    private final WakeRules wakeUps = new WakeRules();
+    private final SimRequests requests = new SimRequests(this);
     private final SimDeaths deaths = new SimDeaths(this);
     private final NetworkPartitions partings = new NetworkPartitions();
     private final SimLimit limit = new SimLimit(this);
@@ -71,9 +79,10 @@ public final class World {
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
         JournalRules rules = new JournalRules(tasks, oracle);
         this.held = new HeldEventRules(tasks, oracle, rules);
-        NamedGraphs graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION));
+        this.graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION), name -> Optional.ofNullable(coordinator)
+                .ifPresent(home -> home.catalogue().otherGraphRan(name)));
         this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows, rules, graphs, dice.split()) : null;
-        this.outside = new SimOutside(this, graphs);
+        this.outside = new SimOutside(this);
         this.journal = new SimJournal(rules, this::watch, time, seams, plan.checksAll());
         this.listener = options.listener();
         this.code = new SimCode(this);
@@ -109,6 +118,7 @@ public final class World {
     }
 
     private void watch(GraphEvent event) {
+        wakeUps.accept(event);
         if (workflow != null) {
             workflow.accept(event, time.wallMillis());
             outside.accept(event);
@@ -140,6 +150,23 @@ public final class World {
 
     HeldEventRules held() {
         return held;
+    }
+
+    NamedGraphs graphs() {
+        return graphs;
+    }
+
+    WakeRules wakeUps() {
+        return wakeUps;
+    }
+
+    public SimRequests requests() {
+        return requests;
+    }
+
+    /** Returns the coordinator unless it is dead or frozen. */
+    Optional<SimCoordinator> runningCoordinator() {
+        return Optional.ofNullable(coordinator).filter(home -> !home.isFrozen());
     }
 
     SimDeaths deaths() {
@@ -291,8 +318,7 @@ public final class World {
         return calm
                 && coordinator != null
                 && !coordinator.isFrozen()
-                && workers.stream()
-                        .noneMatch(worker -> worker.isFrozen() || worker.lease().isCutOff());
+                && workers.stream().noneMatch(worker -> worker.isFrozen() || worker.isCutOff());
     }
 
     /** Whether results may vanish from stores without anybody's doing. */

@@ -107,6 +107,14 @@ public final class VirtualTime {
         actions[at] = action;
     }
 
+    /** Takes steps until at least this much time has passed. */
+    public void runFor(long nanos) {
+        long end = now + nanos;
+        while (now < end) {
+            step();
+        }
+    }
+
     /** Lets the next thing happen. */
     public void step() {
         FixedDelayQueue lane = earliestLane();

@@ -4,6 +4,9 @@ import io.akkord.api.GraphOptions;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.host.IdleSupervisorRetention;
+import io.akkord.core.supervisor.host.SupervisorSettings;
+import java.time.Duration;
 
 /**
  * What one run is like, but for its graph.
@@ -78,10 +81,20 @@ public record Plan(
     }
 
     /** In every third schedule the graph is said again now and then, and each life begins behind what went with that. */
-    public CompactionRule compaction() {
+    private CompactionRule compaction() {
         return checksAll() && !isExact() && seed % 3 == 0
                 ? new CompactionRule((int) (5 + seed % 40))
                 : CompactionRule.NEVER;
+    }
+
+    /** Returns the usual settings, except that a waiting graph is passivated within moments. */
+    public SupervisorSettings supervisorSettings(String node) {
+        SupervisorSettings usual = SupervisorSettings.usual(node, settings);
+        IdleSupervisorRetention retention = new IdleSupervisorRetention(
+                usual.retention().longest(),
+                isExact() ? Duration.ofNanos(Long.MAX_VALUE) : Duration.ofMillis(seed % 5 * 50));
+        return new SupervisorSettings(
+                node, node, 0, settings, compaction(), usual.clientLease(), retention, usual.users());
     }
 
     /** In every second schedule a worker freezes because its machine sleeps, whose monotonic clock stands meanwhile. */

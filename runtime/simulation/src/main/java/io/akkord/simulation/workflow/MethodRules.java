@@ -153,7 +153,6 @@ final class MethodRules {
                 () -> name + " is carried out under " + first + " and " + marker);
         if (action.form() == Statement.Form.SUBMIT) {
             graphs.submit(action.path(), wallMillis);
-            graphs.ended(action.path(), false, wallMillis);
         }
     }
 

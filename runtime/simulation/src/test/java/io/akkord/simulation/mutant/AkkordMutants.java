@@ -20,7 +20,8 @@ public final class AkkordMutants implements MutantCatalogue {
                         EffectMutants.all(),
                         WorkflowMutants.all(),
                         CleanUpMutants.all(),
-                        RunAheadMutants.all())
+                        RunAheadMutants.all(),
+                        SupervisorMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

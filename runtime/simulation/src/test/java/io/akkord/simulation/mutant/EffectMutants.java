@@ -1,7 +1,7 @@
 package io.akkord.simulation.mutant;
 
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.liveness.LeaseAnswer;
+import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.liveness.SleeplessTime;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerPort;
@@ -54,8 +54,8 @@ final class EffectMutants {
                     }
 
                     @Override
-                    public boolean trusts(LeaseAnswer answer, long nowNanos) {
-                        return nowNanos - answer.sentNanos() < answer.leaseNanos();
+                    public boolean trusts(LeaseTimes leases) {
+                        return leases.isAnyHeld() || super.trusts(leases);
                     }
                 }),
                 new Mutant("started-twice", "a ready task is started twice", () -> new Seams() {

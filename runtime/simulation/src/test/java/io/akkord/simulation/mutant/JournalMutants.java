@@ -6,6 +6,7 @@ import io.akkord.core.supervisor.event.GraphEvent.ResultsMissing;
 import io.akkord.core.supervisor.event.GraphEvent.TasksCompleted;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
 import io.akkord.core.supervisor.event.GraphEvent.WorkerLost;
+import io.akkord.core.supervisor.host.HeldEvents;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import java.util.ArrayList;
@@ -86,8 +87,8 @@ final class JournalMutants {
 
     private static final class Hasty extends Seams {
         @Override
-        public boolean waitsForCommit() {
-            return false;
+        public boolean waitsForCommit(List<GraphEvent> events, HeldEvents held) {
+            return events.stream().noneMatch(TasksCompleted.class::isInstance);
         }
     }
 }

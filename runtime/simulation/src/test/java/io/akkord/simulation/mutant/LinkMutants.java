@@ -1,11 +1,12 @@
 package io.akkord.simulation.mutant;
 
-import io.akkord.core.link.LinkSender;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
-import io.akkord.simulation.cluster.SimLinkEnd;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Bugs in what turns an unreliable network into messages that come once and in order. */
@@ -23,61 +24,58 @@ final class LinkMutants {
     }
 
     private static final class NeverResent extends Seams {
+        private final Set<List<Object>> sent = new HashSet<>();
+
         @Override
-        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-            return new SimLinkEnd<>(window, transmit) {
-                @Override
-                protected List<LinkSender.Numbered<O>> overdue(long now) {
-                    return List.of();
-                }
-            };
+        public boolean sends(String receiver, Object original) {
+            Frame frame = Frame.of(receiver, original);
+            return frame.number() <= 0 || sent.add(List.of(frame.link(), frame.number()));
         }
     }
 
+    /** The messages of a repeated frame are delivered with the next new one. */
     private static final class Repeated extends Seams {
+        private final Set<List<Object>> seen = new HashSet<>();
+        private final Map<Object, List<Object>> pending = new HashMap<>();
+
         @Override
-        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-            return new SimLinkEnd<>(window, transmit) {
-                @Override
-                protected List<I> receive(long number, I content, long acknowledged, long now) {
-                    List<I> inOrder = super.receive(number, content, acknowledged, now);
-                    return number > 0 && inOrder.isEmpty() ? List.of(content) : inOrder;
-                }
-            };
+        public <F> F arrives(String receiver, F original) {
+            Frame frame = Frame.of(receiver, original);
+            pending.computeIfAbsent(frame.link(), link -> new ArrayList<>()).addAll(frame.messages());
+            return frame.number() > 0 && seen.add(List.of(frame.link(), frame.number()))
+                    ? frame.with(pending.remove(frame.link())).addressedAs(original)
+                    : original;
         }
     }
 
     private static final class Unordered extends Seams {
-        @Override
-        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-            return new SimLinkEnd<>(window, transmit) {
-                private final Set<Long> seen = new HashSet<>();
+        private final Map<Object, Map<Long, Long>> positions = new HashMap<>();
 
-                @Override
-                protected List<I> receive(long number, I content, long acknowledged, long now) {
-                    super.receive(number, content, acknowledged, now);
-                    return number > 0 && seen.add(number) ? List.of(content) : List.of();
-                }
-            };
+        @Override
+        public <F> F arrives(String receiver, F original) {
+            Frame frame = Frame.of(receiver, original);
+            if (frame.number() <= 0) {
+                return original;
+            }
+            Map<Long, Long> ofLink = positions.computeIfAbsent(frame.link(), link -> new HashMap<>());
+            long position = ofLink.computeIfAbsent(frame.number(), number -> ofLink.size() + 1L);
+            return new Frame(frame.link(), position, frame.payload(), frame.acknowledged()).addressedAs(original);
         }
     }
 
     private static final class Early extends Seams {
         @Override
-        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-            return new SimLinkEnd<>(
-                    window, (number, content, acknowledged) -> transmit.frame(number, content, acknowledged + 1));
+        public <F> F arrives(String receiver, F original) {
+            Frame frame = Frame.of(receiver, original);
+            return new Frame(frame.link(), frame.number(), frame.payload(), frame.acknowledged() + 1)
+                    .addressedAs(original);
         }
     }
 
     private static final class Silent extends Seams {
         @Override
-        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
-            return new SimLinkEnd<>(window, (number, content, acknowledged) -> {
-                if (number > 0) {
-                    transmit.frame(number, content, acknowledged);
-                }
-            });
+        public boolean sends(String receiver, Object frame) {
+            return Frame.of(receiver, frame).number() != 0;
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.akkord.simulation.mutant;
 
-import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.host.HeldEvents;
+import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import java.util.List;
@@ -25,17 +26,18 @@ final class RunAheadMutants {
 
     private static final class AnyReader extends Seams {
         @Override
-        public boolean runsAhead(Decision decision, boolean isAllowed) {
-            return isAllowed
-                    || (decision.events().stream().allMatch(GraphEvent.TasksCompleted.class::isInstance)
-                            && decision.instructions().stream().allMatch(Instruction.Send.class::isInstance));
+        public boolean waitsForCommit(List<GraphEvent> events, HeldEvents held) {
+            return !(held.mayHold()
+                    && events.stream().allMatch(GraphEvent.TasksCompleted.class::isInstance)
+                    && held.hold(events, false));
         }
     }
 
     private static final class NoGate extends Seams {
         @Override
-        public boolean commitsForAnswers() {
-            return false;
+        public boolean handles(Supervisor supervisor, GraphCommand command) {
+            return command instanceof GraphCommand.DescribeGraph
+                    && supervisor.receive(command) == Supervisor.Outcome.NOTHING;
         }
     }
 

@@ -10,6 +10,8 @@ import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.ToWorker.EarlierTries;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.replay.Markers;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -27,12 +29,10 @@ final class WorkflowMutants {
 
     static List<Mutant> all() {
         return List.of(
-                new Mutant("hasty-acknowledgement", "a signal is acknowledged before it is durable", () -> new Seams() {
-                    @Override
-                    public boolean acknowledgesAfterCommit() {
-                        return false;
-                    }
-                }),
+                SupervisorMutants.releasesReplies(
+                        "hasty-acknowledgement",
+                        "a signal is acknowledged before it is durable",
+                        GraphCommand.SendSignal.class),
                 new Mutant("ignored-key", "a signal that is sent again is taken for a new one", () -> new Seams() {
                     private long ids;
 
@@ -110,8 +110,11 @@ final class WorkflowMutants {
                 }),
                 new Mutant("pruned-failure", "a failed graph is pruned like any other", () -> new Seams() {
                     @Override
-                    public boolean mayResume(boolean hasFailed) {
-                        return false;
+                    public CatalogueCommand toCatalogue(CatalogueCommand command) {
+                        return command instanceof CatalogueCommand.LeaveGraph leave
+                                ? new CatalogueCommand.LeaveGraph(
+                                        leave.graph(), "COMPLETED", leave.endedMillis(), leave.replyTo())
+                                : command;
                     }
                 }),
                 ReportMutants.reports(

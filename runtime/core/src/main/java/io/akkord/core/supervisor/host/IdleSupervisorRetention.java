@@ -20,8 +20,12 @@ public final class IdleSupervisorRetention {
     private long ended;
 
     public IdleSupervisorRetention(Duration longest) {
+        this(longest, longest.dividedBy(4));
+    }
+
+    public IdleSupervisorRetention(Duration longest, Duration untilPassivation) {
         this.longest = longest;
-        this.untilPassivation = longest.dividedBy(4);
+        this.untilPassivation = untilPassivation;
     }
 
     /** Counts a graph that has ended, and returns its position for {@link #from}. */

@@ -1,4 +1,4 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.store;
 
 import io.akkord.core.collection.IntMap;
 import io.akkord.simulation.check.Value;
@@ -27,34 +27,34 @@ public final class SimResultStore {
      * @param memory bytes that there is room for
      * @param spillable results of more bytes than these go to disk when there is no room
      */
-    SimResultStore(long memory, long spillable) {
+    public SimResultStore(long memory, long spillable) {
         this.memory = memory;
         this.spillable = spillable;
     }
 
     /** Whether the memory is full of what cannot be spilled. */
-    boolean isFull() {
+    public boolean isFull() {
         return small > memory;
     }
 
     @Nullable
-    Value get(int task) {
+    public Value get(int task) {
         return values.get(task);
     }
 
-    void put(int task, Value value) {
+    public void put(int task, Value value) {
         remove(task);
         values.put(task, value);
         count(value);
     }
 
     @Nullable
-    Value getPart(int task, int part) {
+    public Value getPart(int task, int part) {
         IntMap<Value> copies = parts.get(task);
         return copies == null ? null : copies.get(part);
     }
 
-    void putPart(int task, int part, Value value) {
+    public void putPart(int task, int part, Value value) {
         removePart(task, part);
         parts.computeIfAbsent(task, any -> new IntMap<>()).put(part, value);
         count(value);
@@ -67,11 +67,11 @@ public final class SimResultStore {
         spilled += Math.min(value.bytes(), Math.max(0, bytes - memory));
     }
 
-    void remove(int task) {
+    public void remove(int task) {
         discount(values.remove(task));
     }
 
-    void removePart(int task, int part) {
+    public void removePart(int task, int part) {
         IntMap<Value> copies = parts.get(task);
         if (copies != null) {
             discount(copies.remove(part));
@@ -82,7 +82,7 @@ public final class SimResultStore {
     }
 
     /** The result is lost if it is here, else the first copy of a part. */
-    void lose(int task) {
+    public void lose(int task) {
         IntMap<Value> copies = parts.get(task);
         if (copies == null || values.containsKey(task)) {
             remove(task);
@@ -102,19 +102,19 @@ public final class SimResultStore {
         return value.bytes() > spillable ? 0 : value.bytes();
     }
 
-    void clear() {
+    public void clear() {
         values.clear();
         parts.clear();
         bytes = 0;
         small = 0;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return values.size() + parts.size() == 0;
     }
 
     /** Tasks whose results are here, or parts of them, ascending. */
-    int[] tasks() {
+    public int[] tasks() {
         return IntStream.concat(Arrays.stream(values.sortedKeys()), Arrays.stream(parts.sortedKeys()))
                 .sorted()
                 .distinct()

@@ -1,4 +1,4 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.store;
 
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
@@ -7,38 +7,38 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoint store that all workers share. Files may be damaged, or unreadable for a while. */
-final class SimCheckpoints {
+public final class SimCheckpoints {
 
     private final TreeMap<Integer, Value> files = new TreeMap<>();
     private int failingReads;
     private long writableFrom;
 
-    void refuseWritesUntil(long nanos) {
+    public void refuseWritesUntil(long nanos) {
         writableFrom = nanos;
     }
 
-    boolean refusesWritesAt(long nanos) {
+    public boolean refusesWritesAt(long nanos) {
         return nanos < writableFrom;
     }
 
-    void write(int task, Value value) {
+    public void write(int task, Value value) {
         files.put(task, value);
     }
 
     /** Of an impure task the stored value stays: an attempt that was given up must not replace what is recorded. */
-    Value first(int task, Value made) {
+    public Value first(int task, Value made) {
         return files.getOrDefault(task, made);
     }
 
     /** The value; null if there is none or it is damaged. */
     @Nullable
-    Value read(int task) {
+    public Value read(int task) {
         return files.get(task);
     }
 
     /** As {@link #read}, for a worker, which sees no file while the store is away. */
     @Nullable
-    Value load(int task) {
+    public Value load(int task) {
         if (failingReads > 0) {
             failingReads--;
             return null;
@@ -47,7 +47,7 @@ final class SimCheckpoints {
     }
 
     /** Destroys one file, and lets the next reads of the others fail too. */
-    void damageOne(SimRandom dice) {
+    public void damageOne(SimRandom dice) {
         failingReads = 2;
         if (!files.isEmpty()) {
             files.remove(dice.oneOf(List.copyOf(files.keySet())));

@@ -1,0 +1,130 @@
+package io.akkord.simulation.cluster;
+
+import io.akkord.core.lease.LeaseTimes;
+import io.akkord.core.link.LinkCodecs;
+import io.akkord.core.link.Route;
+import io.akkord.core.message.ToPeer;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.message.WorkerAddress;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalPeerFrame;
+import io.akkord.core.protocol.LocalSupervisorFrame;
+import io.akkord.core.protocol.LocalWorkerFrame;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.protocol.WorkerCommand;
+import io.akkord.core.worker.link.PeerLinks;
+import io.akkord.core.worker.link.SupervisorLinks;
+import io.akkord.core.worker.link.WorkerNetwork;
+import java.util.Map;
+import java.util.Objects;
+
+/** Connects the production links of a worker's actor system to the simulated network. */
+final class SimWorkerLinks implements WorkerNetwork {
+    private record Address(SimWorker worker, long incarnation) implements Recipient<WorkerCommand> {
+        @Override
+        public void tell(WorkerCommand frame) {
+            worker.send(incarnation, frame);
+        }
+    }
+
+    final SupervisorLinks supervisors;
+    final PeerLinks peers;
+    private final World world;
+    private final SimWorker worker;
+    private final Address self;
+
+    SimWorkerLinks(World world, SimWorker worker, Map<String, Long> epochs, LeaseTimes leases) {
+        this.world = world;
+        this.worker = worker;
+        this.self = new Address(worker, worker.incarnation());
+        this.supervisors = new SupervisorLinks(worker.id(), epochs, leases, this, Runnable::run, this::fromSupervisor);
+        this.peers = new PeerLinks(worker.id(), worker.incarnation(), this, Runnable::run, this::fromPeer);
+    }
+
+    void receive(WorkerCommand command) {
+        if (command instanceof LocalSupervisorFrame frame) {
+            supervisors.receive(frame, world.time().now());
+        } else {
+            peers.receive((LocalPeerFrame) command, worker.awakeNanos());
+        }
+    }
+
+    /** Gives a bare acknowledgement the same form as the other frames. */
+    static WorkerCommand local(WorkerCommand command) {
+        if (command instanceof WorkerCommand.SupervisorFrame frame) {
+            return LocalSupervisorFrame.of(frame);
+        }
+        return command instanceof WorkerCommand.PeerFrame frame ? LocalPeerFrame.of(frame) : command;
+    }
+
+    private void fromSupervisor(String graph, ToWorker message) {
+        SimTrace.log(world, () -> worker.id() + " takes " + SimTrace.show(message));
+        world.noteMessage(message);
+        ToWorker taken = world.seams().taken(worker.id(), message);
+        if (taken == null) {
+            return;
+        }
+        if (taken instanceof ToWorker.Dispatch dispatch) {
+            world.statistics().accepted(dispatch.tasks().length);
+        } else if (taken instanceof ToWorker.Recorded recorded) {
+            world.statistics().recorded(recorded.tasks().length);
+        }
+        worker.core().received(graph, taken);
+    }
+
+    private void fromPeer(String from, ToPeer message) {
+        SimTrace.log(world, () -> worker.id() + " from " + from + ": " + SimTrace.show(message));
+        world.noteMessage(message);
+        ToPeer whispered = world.seams().whispered(from, message);
+        if (whispered != null) {
+            worker.core().received(from, whispered);
+        }
+    }
+
+    @Override
+    public Route<GraphCommand> toSupervisor(Recipient<GraphCommand> supervisor) {
+        return command -> {
+            LocalWorkerFrame frame = command instanceof GraphCommand.WorkerFrame bare
+                    ? LocalWorkerFrame.of(bare)
+                    : (LocalWorkerFrame) command;
+            SimCoordinator to = world.coordinator();
+            if (to != null && !worker.isCutOff() && world.seams().sends(SimCoordinator.ADDRESS, frame)) {
+                world.network().carry(to, () -> to.workerFrame(supervisor, frame));
+            }
+        };
+    }
+
+    @Override
+    public Route<WorkerCommand> toPeer(Recipient<WorkerCommand> peer) {
+        return frame -> {
+            if (!world.partings().isBetween(worker, ((Address) peer).worker())) {
+                peer.tell(frame);
+            }
+        };
+    }
+
+    @Override
+    public Recipient<WorkerCommand> resolve(WorkerAddress peer) {
+        return new Address(Objects.requireNonNull(world.worker(peer.workerId())), peer.incarnation());
+    }
+
+    @Override
+    public boolean isMember(Recipient<WorkerCommand> peer) {
+        return ((Address) peer).worker().isAlive();
+    }
+
+    @Override
+    public Recipient<WorkerCommand> self() {
+        return self;
+    }
+
+    @Override
+    public LinkCodecs codecs() {
+        return LinkCodecs.NONE;
+    }
+
+    @Override
+    public boolean isLocal(Recipient<?> recipient) {
+        return true;
+    }
+}
