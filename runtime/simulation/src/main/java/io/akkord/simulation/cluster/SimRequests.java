@@ -3,6 +3,7 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -60,10 +61,11 @@ public final class SimRequests {
     void askAnything() {
         int kind = world.dice().between(0, world.workflow() == null ? 2 : 1);
         if (kind == 2) {
-            int task = world.dice().between(0, world.tasks().size() - 1);
+            GraphSegment segment = world.dice().oneOf(world.tasks().segments());
+            int task = segment.firstTask() + world.dice().between(0, Math.max(0, segment.operations().length - 1));
             ask(
                     client -> new GraphCommand.GetResult(TaskNames.ofNumber(task), client),
-                    reply -> checkResult(task, reply));
+                    reply -> checkResult(world.tasks().numberOf(task), reply));
         } else {
             ask(kind == 0 ? GraphCommand.GetStatus::new : GraphCommand.DescribeGraph::new);
         }

@@ -80,7 +80,7 @@ public final class Supervisor {
         this.replies = new HeldReplies(graph);
         ResultReplies results = new ResultReplies(graph, () -> isOutdated = true);
         this.requests = new ClientRequests(graph, replies, results, entry);
-        this.cleanup = new StaleResultCleanup(graph, this::receive);
+        this.cleanup = new StaleResultCleanup(graph, this::receiveHeldBack);
         this.external = new ExternalRequests(graph, replies);
         this.reports = new OperatorReports(graph);
         this.compaction = new JournalCompaction(graph);
@@ -121,9 +121,11 @@ public final class Supervisor {
 
     /** Returns the decision that must be committed before this command may see the state. */
     public Optional<Decision> commitRequiredBy(GraphCommand command) {
-        return !graph.id().isTransient() && gate.needsCommitBefore(command)
-                ? Optional.of(gate.withHeld(nextDecision()))
-                : Optional.empty();
+        return needsCommitBefore(command) ? Optional.of(gate.withHeld(nextDecision())) : Optional.empty();
+    }
+
+    private boolean needsCommitBefore(GraphCommand command) {
+        return !graph.id().isTransient() && gate.needsCommitBefore(command);
     }
 
     public Outcome receive(GraphCommand command) {
@@ -135,6 +137,8 @@ public final class Supervisor {
         }
         if (scheduler.interventions().handsOver() && !(command instanceof SupervisorMessage.Decide)) {
             // Nobody is told of the change before it is committed. Senders repeat their requests.
+            // The ticks go on, because one of them has the change committed when a full disk has room again.
+            tickAfter(pace.period());
             return Outcome.NOTHING;
         }
         if (dormancy.endsWith(command)) {
@@ -156,6 +160,15 @@ public final class Supervisor {
             return Outcome.STOP;
         }
         return isKnown ? Outcome.NOTHING : Outcome.UNHANDLED;
+    }
+
+    /** A command that must not see uncommitted events passes through the mailbox again. */
+    private void receiveHeldBack(GraphCommand command) {
+        if (needsCommitBefore(command)) {
+            host.self().tell(command);
+        } else {
+            receive(command);
+        }
     }
 
     private boolean takeLocal(GraphCommand command) {

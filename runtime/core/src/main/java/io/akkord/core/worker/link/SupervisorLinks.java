@@ -27,6 +27,12 @@ public final class SupervisorLinks {
 
     private static final int WINDOW = 8;
 
+    /** How many links are remembered, so that a late copy of a first frame does not run an ended graph's tasks again. */
+    private static final int REMEMBERED = 4096;
+
+    /** A hash stands for the supervisor, because its address may keep its whole state in memory. */
+    private record LinkId(String graph, long epoch, long registration, int supervisor) {}
+
     private record Link(
             long epoch,
             long registration,
@@ -47,6 +53,7 @@ public final class SupervisorLinks {
     private final Receiver receiver;
     private final Map<String, Link> links = new LinkedHashMap<>();
 
+    private final Set<LinkId> opened = new LinkedHashSet<>();
     /** The graphs whose links have sent or received something since the last flush. */
     private final Set<String> active = new LinkedHashSet<>();
 
@@ -83,7 +90,7 @@ public final class SupervisorLinks {
             return;
         }
         if (link == null || isNewer(link, frame.epoch(), frame.registration())) {
-            if (frame.number() != 1) {
+            if (frame.number() != 1 || !opensNewLink(frame)) {
                 // The first frame will be resent. A later one may belong to a graph that has ended here.
                 return;
             }
@@ -93,7 +100,7 @@ public final class SupervisorLinks {
             leases.linked(graph, frame.registration());
             unclaimed.remove(graph);
         }
-        if (link.registration() == frame.registration()) {
+        if (link.epoch() == frame.epoch() && link.registration() == frame.registration()) {
             active.add(graph);
             link.end()
                     .receive(frame.number(), frame.payload(), frame.acknowledged(), nowNanos)
@@ -118,6 +125,17 @@ public final class SupervisorLinks {
         GraphCommand refusal = new GraphCommand.WorkerFrame(
                 workerId, obeyed, frame.registration(), GraphCommand.WorkerFrame.OBEYS_ANOTHER, false, new byte[0], 0);
         leaving.accept(() -> route.send(refusal));
+    }
+
+    private boolean opensNewLink(LocalSupervisorFrame first) {
+        if (opened.size() > REMEMBERED) {
+            opened.remove(opened.iterator().next());
+        }
+        return opened.add(new LinkId(
+                first.graph(),
+                first.epoch(),
+                first.registration(),
+                first.replyTo().hashCode()));
     }
 
     private static boolean isNewer(Link link, long epoch, long registration) {
