@@ -60,6 +60,9 @@ class MutantsTest {
             new Kill("impure-runs-ahead", 25, Invariant.HELD_IS_UNSEEN),
             new Kill("answer-runs-ahead", 91, Invariant.HELD_IS_UNSEEN),
             new Kill("forgotten-held-events", 105, Invariant.RECORDED_ONCE),
+            new Kill("unheld-reply", 1, Invariant.COMMITTED_BEFORE_TOLD),
+            new Kill("late-wake-up", 1, Invariant.WOKEN_IN_TIME),
+            new Kill("pruned-while-passivated", 1, Invariant.UNFINISHED_IS_KEPT),
             new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
             new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
 

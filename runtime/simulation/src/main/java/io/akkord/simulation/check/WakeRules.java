@@ -22,6 +22,11 @@ public final class WakeRules {
         return isPassivated;
     }
 
+    /** Whether the graph is passivated until a certain time. */
+    public boolean awaitsAlarm() {
+        return dueMillis != Long.MAX_VALUE;
+    }
+
     /** The supervisor has crashed, or its coordinator is not running. */
     public void disturbed(long wallMillis) {
         disturbedMillis = wallMillis;

@@ -78,10 +78,13 @@ public final class SimOutside {
         if (dice.chance(0.25)) {
             world.time().after(dice.nanos(2 * SimRandom.SECOND), () -> repeat(PATIENCE, this::cancel));
         }
-        repeat(
-                dice.oneOf(200, 700, 2_000) * SimRandom.MILLI,
-                () -> send(
-                        workflow.signals().next(dice.oneOf(Workflow.SIGNALS), dice.chance(0.9)), workflow.signals()));
+        // A signal wakes the graph, so frequent ones would hide a catalogue that fails to.
+        boolean sparesAlarms = dice.chance(0.7);
+        repeat(dice.oneOf(200, 700, 2_000) * SimRandom.MILLI, () -> {
+            if (!sparesAlarms || !world.wakeUps().awaitsAlarm()) {
+                send(workflow.signals().next(dice.oneOf(Workflow.SIGNALS), dice.chance(0.9)), workflow.signals());
+            }
+        });
         if (dice.chance(0.25)) {
             repeat(2 * SimRandom.SECOND, this::schedule);
         }

@@ -114,8 +114,9 @@ public final class CatalogueEntry {
     /** Asks the catalogue to wake the graph, and a passivated one when it is due. A partial submission is left to its client. */
     public void requestWakeUp() {
         if (scheduler.isSubmitted() && !scheduler.isEnded() && !id.isTransient()) {
-            if (entered && later().isPresent()) {
-                // The catalogue may have lost the entry, and a passivated graph cannot repeat it.
+            if ((entered && later().isPresent()) || scheduler.interventions().handsOver()) {
+                // The catalogue may have lost the entry, and a passivated graph cannot repeat it. A resumed
+                // graph has left the catalogue, and its client may not live to have it entered again.
                 catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
             }
             catalogue.tell(later().orElse(new CatalogueCommand.GraphAsleep(id.value())));

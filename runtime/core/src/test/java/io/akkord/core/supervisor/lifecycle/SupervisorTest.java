@@ -166,4 +166,15 @@ class SupervisorTest {
 
         assertThat(host.journal).hasAtLeastOneElementOfType(GraphEvent.GraphResumed.class);
     }
+
+    @Test
+    void aResumedGraphIsWokenEvenIfItsClientNeverAsksAgain() {
+        startAfter(bench -> bench.fail("worker", 0));
+        host.toldCatalogue.clear();
+
+        ask(client -> new GraphCommand.RetryGraph(1, "me", client));
+
+        assertThat(host.toldCatalogue)
+                .hasExactlyElementsOfTypes(CatalogueCommand.EnterGraph.class, CatalogueCommand.GraphAsleep.class);
+    }
 }
