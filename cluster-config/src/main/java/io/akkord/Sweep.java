@@ -6,11 +6,8 @@ import io.akkord.api.Experimental;
 import io.akkord.api.SweepReport;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.execution.inline.InlineCodecs;
-<<<<<<< HEAD
-=======
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.operation.ProgramClasses;
->>>>>>> main
 import io.akkord.execution.sweep.Subject;
 import io.akkord.execution.sweep.SweepCase;
 import io.akkord.execution.sweep.Sweeper;

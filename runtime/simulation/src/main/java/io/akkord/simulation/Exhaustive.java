@@ -71,16 +71,16 @@ public final class Exhaustive {
                 new Exhaustive("calling", growing(scenario(5, FaultRates.NONE, 8), Scenario.CALLED)),
                 new Exhaustive("limited", scenario(13, FaultRates.NONE, 8)),
                 new Exhaustive("failures", scenario(5, FaultRates.NONE, 8, 0.1)),
-                new Exhaustive("supervisor-crash", scenario(2, supervisorsCrash, 8)),
+                new Exhaustive("supervisor-crash", scenario(9, supervisorsCrash, 8)),
                 new Exhaustive("worker-crash", scenario(3, workersCrash(often), 8)),
                 new Exhaustive(
-                        "lost-results", scenario(4, supervisorsCrash.with(FaultKind.RESULT_LOSS, often / 8), 100)),
+                        "lost-results", scenario(8, supervisorsCrash.with(FaultKind.RESULT_LOSS, often / 8), 100)),
                 new Exhaustive("leaving", scenario(5, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("leaving-again", scenario(11, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("parting", scenario(6, FaultRates.NONE.with(FaultKind.PARTING, often), 8)),
                 new Exhaustive("store-outage", scenario(2, FaultRates.NONE.with(FaultKind.STORE_OUTAGE, often / 8), 8)),
                 new Exhaustive("upgrade", scenario(5, upgrade, 8)),
-                new Exhaustive("workflow", growing(scenario(403, upgrade, 8), Scenario.WORKFLOW)));
+                new Exhaustive("workflow", growing(scenario(19, upgrade, 8), Scenario.WORKFLOW)));
     }
 
     private static FaultRates workersCrash(long mean) {

@@ -64,6 +64,16 @@ class NamesakeTest {
     }
 
     @Test
+    void whatAPeerAskedForJustBeforeTheGraphBeganAnewHereIsGivenToIt() {
+        openAnew();
+        one.core.received("peer", new ToPeer.Subscribe(OneWorker.GRAPH, new int[] {0}));
+        openAnew();
+        one.dispatch(0);
+        one.finish(0);
+        assertThat(one.said).filteredOn(ToPeer.class::isInstance).hasSize(1);
+    }
+
+    @Test
     void aLinkThatIsMadeAgainIsAnsweredWithTheInventoryAsEver() {
         openAnew();
         one.dispatch(0);

@@ -83,10 +83,14 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
         }
     }
 
+    /** Often a question starts the next supervisor before the catalogue does. */
     void killSupervisor() {
         if (supervisor != null) {
             world.wakeUps().disturbed(world.time().wallMillis());
             supervisor.crash();
+            if (world.dice().chance(0.6)) {
+                after(world.dice().nanos(100 * SimRandom.MILLI), world.requests()::askAnything);
+            }
         }
     }
 
