@@ -148,7 +148,8 @@ public final class Supervisor {
         if (command instanceof SupervisorMessage.Decide) {
             graph.decisionIsDue();
             isDecisionPostponed = host.space().isAtLeast(SpaceLevel.NO_WRITES);
-            return isDecisionPostponed ? Outcome.NOTHING : Outcome.DECIDE;
+            // A dormant supervisor has no epoch under which it could record or send anything.
+            return isDecisionPostponed || dormancy.isDormant() ? Outcome.NOTHING : Outcome.DECIDE;
         }
         boolean isKnown = takeLocal(command)
                 || cleanup.intercepts(command)

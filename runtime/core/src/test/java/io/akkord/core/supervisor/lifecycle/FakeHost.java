@@ -34,12 +34,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Hosts a supervisor that has no workers. Its time, its journal and its disk are in the hands of the test. */
+/** Hosts a supervisor  whose workers never answer. Its time, its journal and its disk are in the hands of the test. */
 final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers, WorkerAccess, GraphFiles, FreeSpace {
     private record Due(long millis, Runnable action) {}
 
     final List<GraphEvent> journal;
     final List<CatalogueCommand> toldCatalogue = new ArrayList<>();
+    Roster roster = Roster.EMPTY;
     SpaceLevel disk = SpaceLevel.AMPLE;
     StoreAnswer<Map<Integer, byte[]>> readAnswer = new StoreAnswer.Done<>(Map.of());
     Duration commitTime = Duration.ZERO;
@@ -188,7 +189,7 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
 
     @Override
     public Roster roster() {
-        return Roster.EMPTY;
+        return roster;
     }
 
     @Override

@@ -9,10 +9,14 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.link.Payload;
+import io.akkord.core.liveness.Roster;
+import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Completions;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.SchedulerBench;
@@ -21,6 +25,8 @@ import io.akkord.core.supervisor.host.StoreAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -41,6 +47,12 @@ class SupervisorTest {
         byte[] bytes = SegmentCodec.encode(ONE_TASK);
         return ask(client -> new GraphCommand.SubmitGraph(
                 1, SegmentCodec.digest(bytes), GraphOptions.DEFAULT, open, 0, bytes, client));
+    }
+
+    private void passivate() {
+        submit(false);
+        ask(client -> new GraphCommand.PauseGraph("me", "", client));
+        host.pass(host.settings().retention().untilPassivation().plus(SECOND));
     }
 
     private GraphStatus status() {
@@ -111,9 +123,7 @@ class SupervisorTest {
 
     @Test
     void aGraphThatOnlyWaitsIsPassivatedAndOnlyAChangeWakesItEarly() {
-        submit(false);
-        ask(client -> new GraphCommand.PauseGraph("me", "", client));
-        host.pass(host.settings().retention().untilPassivation().plus(SECOND));
+        passivate();
         assertThat(host.hasStopped).isTrue();
         assertThat(host.toldCatalogue).last().isInstanceOf(CatalogueCommand.WakeLater.class);
 
@@ -176,5 +186,18 @@ class SupervisorTest {
 
         assertThat(host.toldCatalogue)
                 .hasExactlyElementsOfTypes(CatalogueCommand.EnterGraph.class, CatalogueCommand.GraphAsleep.class);
+    }
+
+    @Test
+    void aLateFrameDoesNotMakeADormantSupervisorDecide() {
+        passivate();
+        host = new FakeHost(host.journal);
+        int events = host.journal.size();
+        WorkerInfo worker = new WorkerInfo("worker", 1, 1, "node", Set.of(), 1, Map.of(), 0, "path", "host", 1);
+        host.roster = new Roster(1, List.of(worker), Set.of(), List.of(), List.of());
+
+        ask(nobody -> new LocalWorkerFrame("worker", 1, 1, 1, new Payload.Several(List.of()), 0));
+
+        assertThat(host.journal).hasSize(events);
     }
 }
