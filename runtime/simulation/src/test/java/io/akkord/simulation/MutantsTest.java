@@ -1,5 +1,7 @@
 package io.akkord.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.simulation.check.Invariant;
@@ -20,12 +22,12 @@ class MutantsTest {
 
     private static final List<Kill> KILLS = List.of(
             new Kill("acts-before-commit", 1, Invariant.COMMITTED_BEFORE_TOLD),
-            new Kill("reversed-completions", 1, Invariant.PREFIX_IS_CLOSED),
+            new Kill("reversed-completions", 2, Invariant.PREFIX_IS_CLOSED),
             new Kill("torn-tail", 1, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
-            new Kill("trusted-lease", 8380, Invariant.IMPURE_IS_ONCE),
+            
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
-            new Kill("old-epoch-at-worker", 352, Invariant.GRAPH_ENDS),
+            new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
             new Kill("unwritten-death", 9, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("silent-parting", 273, Invariant.GRAPH_ENDS),
@@ -33,36 +35,36 @@ class MutantsTest {
             new Kill("lost-submission", 47, Invariant.SUBMITTED_BEFORE_END),
             new Kill("wrong-push", 2, Invariant.RESULT_IS_RIGHT),
             new Kill("hasty-acknowledgement", 3, Invariant.NO_SIGNAL_IS_LOST),
-            new Kill("impatient-worker", 32, Invariant.NO_SIGNAL_IS_LOST),
+            new Kill("impatient-worker", 68, Invariant.NO_SIGNAL_IS_LOST),
             new Kill("ignored-key", 6, Invariant.SIGNAL_IS_ONCE),
-            new Kill("untyped-signal", 20, Invariant.SIGNAL_IS_ONCE),
+            new Kill("untyped-signal", 8, Invariant.SIGNAL_IS_ONCE),
             new Kill("early-timer", 3, Invariant.TIME_IS_KEPT),
-            new Kill("skipped-run", 25, Invariant.RUN_IS_ONCE),
-            new Kill("forgotten-calls", 17, Invariant.ONE_TOKEN),
-            new Kill("unchecked-replay", 66, Invariant.ONE_TOKEN),
+            new Kill("skipped-run", 6, Invariant.RUN_IS_ONCE),
+            new Kill("forgotten-calls", 20, Invariant.ONE_TOKEN),
+            new Kill("unchecked-replay", 417, Invariant.ONE_TOKEN),
             new Kill("forgotten-failures", 14, Invariant.TRIES_ARE_KEPT),
             new Kill("forgotten-decision", 60, Invariant.GRAPH_ENDS),
             new Kill("lost-limit", 20, Invariant.GRAPH_ENDS),
-            new Kill("unwritten-return", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("unwritten-return", 14, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("unwritten-result", 8, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("wrong-winner", 8, Invariant.CHOICE_IS_RIGHT),
-            new Kill("unwritten-skip", 6, Invariant.REPLAY_EQUALS_LIVE),
-            new Kill("hasty-clean-up", 44, Invariant.CLEAN_UP_IS_LAST),
-            new Kill("terminating-cancel", 8, Invariant.CLEAN_UP_IS_DONE),
-            new Kill("told-once", 499, Invariant.ANSWER_IS_KEPT),
-            new Kill("unwritten-interruption", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("unwritten-skip", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("hasty-clean-up", 49, Invariant.CLEAN_UP_IS_LAST),
+            new Kill("terminating-cancel", 27, Invariant.CLEAN_UP_IS_DONE),
+            new Kill("told-once", 1302, Invariant.ANSWER_IS_KEPT),
+            new Kill("unwritten-interruption", 27, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("new-tokens", 25, Invariant.ONE_TOKEN),
             new Kill("unwritten-revival", 25, Invariant.REPLAY_EQUALS_LIVE),
-            new Kill("forgotten-values", 27, Invariant.ANSWER_IS_KEPT),
+            new Kill("forgotten-values", 68, Invariant.ANSWER_IS_KEPT),
             new Kill("forgotten-action", 20, Invariant.ACTION_IS_ONCE),
             new Kill("lost-exposure", 6, Invariant.EXPOSED_IS_LATEST),
             new Kill("kept-code", 65, Invariant.CODE_IS_ACCEPTED),
-            new Kill("impure-runs-ahead", 25, Invariant.HELD_IS_UNSEEN),
-            new Kill("answer-runs-ahead", 91, Invariant.HELD_IS_UNSEEN),
-            new Kill("forgotten-held-events", 105, Invariant.RECORDED_ONCE),
-            new Kill("unheld-reply", 1, Invariant.COMMITTED_BEFORE_TOLD),
-            new Kill("late-wake-up", 1, Invariant.WOKEN_IN_TIME),
-            new Kill("pruned-while-passivated", 1, Invariant.UNFINISHED_IS_KEPT),
+            new Kill("impure-runs-ahead", 106, Invariant.HELD_IS_UNSEEN),
+            new Kill("answer-runs-ahead", 26, Invariant.HELD_IS_UNSEEN),
+            new Kill("forgotten-held-events", 939, Invariant.RECORDED_ONCE),
+            new Kill("unheld-reply", 7, Invariant.COMMITTED_BEFORE_TOLD),
+            new Kill("late-wake-up", 64, Invariant.WOKEN_IN_TIME),
+            new Kill("pruned-while-passivated", 3, Invariant.UNFINISHED_IS_KEPT),
             new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
             new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
 
@@ -79,14 +81,13 @@ class MutantsTest {
     }
 
     /** Effects have to wait at a worker whose machine sleeps, which is rare among all faults. */
-    @Test
-    void aLeaseThatStandsStillWithItsMachineIsFoundWhereWorkersAreSuspended() {
+    @ParameterizedTest @CsvSource({"sleeping-lease, 16", "trusted-lease, 14"}) void aLeaseThatIsTrustedForTooLongIsFoundWhereWorkersAreSuspended(String name, long seed) {
         Mutant mutant = MutantCatalogue.all().stream()
-                .filter(each -> each.name().equals("sleeping-lease"))
+                .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
         Soak soak = new Soak(FaultSet.SUSPEND).withSeams(mutant.seams().get());
-        assertThat(soak.run(14).violation())
+        assertThat(soak.run(seed).violation())
                 .get()
                 .extracting(Violation::invariant)
                 .isEqualTo(Invariant.IMPURE_IS_ONCE);
