@@ -1,7 +1,5 @@
 package io.akkord.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.simulation.check.Invariant;
@@ -14,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deliberate bugs are found; {@code akkord simulate mutants} looks for all of them. */
 class MutantsTest {
@@ -25,7 +25,6 @@ class MutantsTest {
             new Kill("reversed-completions", 2, Invariant.PREFIX_IS_CLOSED),
             new Kill("torn-tail", 1, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
-            
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
             new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
@@ -81,7 +80,9 @@ class MutantsTest {
     }
 
     /** Effects have to wait at a worker whose machine sleeps, which is rare among all faults. */
-    @ParameterizedTest @CsvSource({"sleeping-lease, 16", "trusted-lease, 14"}) void aLeaseThatIsTrustedForTooLongIsFoundWhereWorkersAreSuspended(String name, long seed) {
+    @ParameterizedTest
+    @CsvSource({"sleeping-lease, 16", "trusted-lease, 14"})
+    void aLeaseThatIsTrustedForTooLongIsFoundWhereWorkersAreSuspended(String name, long seed) {
         Mutant mutant = MutantCatalogue.all().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()

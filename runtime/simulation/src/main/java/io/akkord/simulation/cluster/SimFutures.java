@@ -3,6 +3,7 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.TaskNames;
+import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.state.GraphView;
@@ -51,6 +52,22 @@ final class SimFutures {
                                 ? new GraphCommand.CancelTask(name, client)
                                 : new GraphCommand.RetryTask(name, client),
                         reply -> checkSkipped(state));
+        if (cancels) {
+            world.requests().ask(client -> new GraphCommand.GetResult(name, client), reply -> checkResult(name, reply));
+        }
+    }
+
+    private void checkResult(String name, ClientReply reply) {
+        if (reply instanceof ClientReply.ResultCancelled) {
+            TaskResult committed = new GraphScheduler(
+                            world.journal().replay(), world.plan().settings())
+                    .results()
+                    .find(name);
+            require(
+                    Invariant.COMMITTED_BEFORE_TOLD,
+                    committed instanceof TaskResult.Cancelled,
+                    () -> "a client is told of a cancellation, while the journal says " + committed);
+        }
     }
 
     private static void checkSkipped(GraphView state) {
