@@ -130,6 +130,7 @@ public final class WorkerCore {
     private WorkerGraph graphOf(String graphId, boolean anew) {
         WorkerGraph graph = graphs.get(graphId);
         if (graph != null && anew) {
+            early.keepFrom(graph, port.nanos());
             attempts.closed(graph);
             port.dropGraph(graphId);
         }
