@@ -2,6 +2,7 @@ package io.akkord.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.store.Entry;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -29,7 +30,7 @@ record FolderVersion(int bits) {
 
     String newWriteId() {
         return HexFormat.of().toHexDigits(bits)
-                + HexFormat.of().toHexDigits(UUID.randomUUID().hashCode());
+                + HexFormat.of().toHexDigits(Surroundings.uniqueId().hashCode());
     }
 
     boolean isBaseOf(String writeId) {

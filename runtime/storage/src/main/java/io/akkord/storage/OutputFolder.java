@@ -1,6 +1,7 @@
 package io.akkord.storage;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
@@ -13,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /**
  * Coordinates tasks that write the files of one directory, so that Akkord's readers see either the complete output or
@@ -164,6 +164,6 @@ public record OutputFolder(String url, boolean overwrite, String id) {
     }
 
     private static String unique() {
-        return HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
+        return HexFormat.of().toHexDigits(Surroundings.uniqueId().getLeastSignificantBits());
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.api.internal;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -45,14 +46,24 @@ public abstract class Surroundings {
     /** Called before a method makes a call through its session. An error looks as if the method's own code had thrown it. */
     protected void beforeCall() {}
 
-    protected boolean disturbs() {
-        return false;
+    protected UUID nextUUID() {
+        return UUID.randomUUID();
     }
 
-    /** Returns whether the current thread belongs to one of the many short runs of a sweep. */
-    public static boolean isInSweep() {
+    protected long millisForNames() {
+        return System.currentTimeMillis();
+    }
+
+    /** Returns a value for a unique name. Names affect the order and placement of work, so a sweep draws the same ones in each run. */
+    public static UUID uniqueId() {
         Surroundings bound = BOUND.get();
-        return bound != null && bound.disturbs();
+        return bound == null ? UUID.randomUUID() : bound.nextUUID();
+    }
+
+    /** Returns the time for a name that sorts by it, which is virtual in a sweep. */
+    public static long timestamp() {
+        Surroundings bound = BOUND.get();
+        return bound == null ? System.currentTimeMillis() : bound.millisForNames();
     }
 
     /** Announces a call that the current method is about to make through its session. */

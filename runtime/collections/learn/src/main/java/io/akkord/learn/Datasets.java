@@ -7,6 +7,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Chunked;
 import io.akkord.bag.Bag;
 import io.akkord.learn.convert.Slices;
@@ -24,7 +25,6 @@ import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -171,7 +171,7 @@ public final class Datasets {
     }
 
     private Dataset computed(Intake intake, Task<List<Stored>> partitions, Consumer<String> leftOut) {
-        GraphId graph = name.orElseGet(() -> new GraphId("dataset-" + UUID.randomUUID()));
+        GraphId graph = name.orElseGet(() -> new GraphId("dataset-" + Surroundings.uniqueId()));
         try {
             return intake.computed(graph.value(), partitions, leftOut);
         } catch (TaskFailedException failed) {

@@ -6,6 +6,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.internal.QueryLabel;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
@@ -14,7 +15,6 @@ import io.akkord.table.value.Batch;
 import io.akkord.table.value.Extent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     private static String nameOf(Runner runner) {
-        return runner.name().orElseGet(() -> "table-" + UUID.randomUUID());
+        return runner.name().orElseGet(() -> "table-" + Surroundings.uniqueId());
     }
 
     /** @param end includes the submission, because an interrupt during that must delete the graph too */

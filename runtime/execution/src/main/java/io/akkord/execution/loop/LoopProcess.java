@@ -5,9 +5,11 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.time.Timers;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -164,7 +166,19 @@ public final class LoopProcess extends Surroundings implements Timers {
     }
 
     @Override
-    protected boolean disturbs() {
+    protected UUID nextUUID() {
+        return isSwept()
+                ? UUID.nameUUIDFromBytes(Long.toString(loop.uniqueNumber()).getBytes(StandardCharsets.UTF_8))
+                : super.nextUUID();
+    }
+
+    @Override
+    protected long millisForNames() {
+        return isSwept() ? wallMillis() : super.millisForNames();
+    }
+
+    /** Each run of a sweep has a fresh world, whereas other sessions may share files and so must not repeat names. */
+    private boolean isSwept() {
         return !loop.interference().equals(Interference.NONE);
     }
 }

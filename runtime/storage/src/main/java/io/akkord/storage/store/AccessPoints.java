@@ -16,10 +16,10 @@ public final class AccessPoints {
 
     /** Only inline sessions need these patterns. */
     private static final class Varying {
+        static final Path TEMPORARY =
+                Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         static final Pattern TEMPORARY_FOLDER = Pattern.compile("(?<!\\S)(?:/private)?"
-                + Pattern.quote(Path.of(System.getProperty("java.io.tmpdir"))
-                        .toAbsolutePath()
-                        .toString())
+                + Pattern.quote(TEMPORARY.toString())
                 + "[/\\\\][^/\\\\\\s]+(?:[/\\\\][\\w-]*\\d{12}(?![^/\\\\\\s]))*([/\\\\])?");
         static final Pattern RANDOM_NAME = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
                 + "|(?<![0-9a-z])(?:[0-9a-f]{8}){2,}(?![0-9a-z])|(?<!\\d)[1-9]\\d{11,}|" + STREAM_ID);
@@ -35,6 +35,14 @@ public final class AccessPoints {
     /** Like {@link #read}, for one atomic change. */
     public static <T> T write(String verb, Location location, Retries.Call<T> call) throws IOException {
         return Surroundings.ofThisThread() == null ? call.call() : access(true, verb, location, call);
+    }
+
+    /** Leaves out the directories around a test's files, because their number differs between machines. */
+    static <T> T lookUp(Location local, Retries.Call<T> call) throws IOException {
+        return Surroundings.ofThisThread() == null
+                        || Varying.TEMPORARY.startsWith(local.toPath().resolveSibling(""))
+                ? call.call()
+                : access(false, "looking up", local, call);
     }
 
     /** Returns the verb for an access to the new name. */

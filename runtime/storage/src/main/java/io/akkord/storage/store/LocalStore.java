@@ -27,7 +27,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** The file system of this machine. What is written outlasts a power loss. A version is the time of the last change. */
 public final class LocalStore implements RenamingStore {
@@ -38,7 +37,7 @@ public final class LocalStore implements RenamingStore {
 
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
-        return AccessPoints.read("looking up", location, () -> entryAt(location));
+        return AccessPoints.lookUp(location, () -> entryAt(location));
     }
 
     private static Optional<Entry> entryAt(Location location) throws IOException {
@@ -102,7 +101,7 @@ public final class LocalStore implements RenamingStore {
         Location file = replace ? behindLinks(named) : named;
         Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
         makeFolders(file.parent());
-        Path draft = file.toPath().resolveSibling("." + UUID.randomUUID() + ".tmp");
+        Path draft = file.toPath().resolveSibling("." + Surroundings.uniqueId() + ".tmp");
         try {
             if (kept.isPresent()) {
                 Files.createFile(

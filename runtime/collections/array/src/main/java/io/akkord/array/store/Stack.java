@@ -1,9 +1,9 @@
 package io.akkord.array.store;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Block;
 import java.io.IOException;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Operations that save a stack of {@code .npy} files. All are written beside their places, and then moved there by one
@@ -24,7 +24,7 @@ public final class Stack {
 
     /** Writes what will be a file of the stack, and returns where it is until then. */
     public static String writePart(String directory, Block block) {
-        ArrayFile part = ArrayFile.of(directory).resolve(".part-" + UUID.randomUUID());
+        ArrayFile part = ArrayFile.of(directory).resolve(".part-" + Surroundings.uniqueId());
         part.write(Npy.content(block));
         return part.url();
     }

@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** One look at a folder, which decides what to read next. It opens only files that have changed. For one thread. */
@@ -94,7 +94,7 @@ final class FolderSurvey {
             if (owner != null && !isInDoubt(owner, file)) {
                 follow(owner, file);
             } else if (file.stamp().size() > 0) {
-                fresh.put(file, owner == null ? UUID.randomUUID().toString() : owner.split());
+                fresh.put(file, owner == null ? Surroundings.uniqueId().toString() : owner.split());
             }
         }
         admit(fresh);

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal;
 
-import java.util.UUID;
+import io.akkord.api.internal.Surroundings;
 
 /** Generates the ID that a stream keeps from a start or rewind until the next one. */
 public final class IncarnationIds {
@@ -8,7 +8,7 @@ public final class IncarnationIds {
 
     /** The IDs sort by time, and so do the files of a sink. */
     public static String next() {
-        return Long.toString(System.currentTimeMillis(), Character.MAX_RADIX)
-                + UUID.randomUUID().toString().substring(0, 4);
+        return Long.toString(Surroundings.timestamp(), Character.MAX_RADIX)
+                + Surroundings.uniqueId().toString().substring(0, 4);
     }
 }

@@ -1,8 +1,6 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.internal.Surroundings;
-import io.akkord.api.scratch.Provisions;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,18 +13,6 @@ final class Engines implements AutoCloseable {
 
     private Engines(TaskEnvironment environment) {
         this.environment = environment;
-    }
-
-    private static final class OfSweeps {
-        static final TaskEnvironment ENVIRONMENT = new TaskEnvironment(Provisions.ofThisProcess());
-    }
-
-    /**
-     * Returns the environment whose engines the current task uses. All workers of sweeps share one, because starting an
-     * engine takes longer than a run. That hides no loss, as an engine keeps no rows between tasks.
-     */
-    static TaskEnvironment owner() {
-        return Surroundings.isInSweep() ? OfSweeps.ENVIRONMENT : TaskEnvironment.current();
     }
 
     static Engines of(TaskEnvironment environment) {

@@ -1,6 +1,7 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.EngineOwner;
 import io.akkord.api.internal.RowCount;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
@@ -43,7 +44,7 @@ public final class Workspace implements AutoCloseable {
     private final TaskEnvironment environment = TaskEnvironment.current();
     private final boolean hasFiles;
     private final Engine engine;
-    private final Engines engines = Engines.of(Engines.owner());
+    private final Engines engines = Engines.of(EngineOwner.of(environment));
     private final Duration stallLimit;
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
@@ -67,7 +68,7 @@ public final class Workspace implements AutoCloseable {
 
     /** In the worker's instance. */
     public static Workspace open() throws SQLException {
-        return new Workspace(Engine.allowingFiles(Engines.owner()), true, STALL_LIMIT);
+        return new Workspace(Engine.allowingFiles(EngineOwner.of(TaskEnvironment.current())), true, STALL_LIMIT);
     }
 
     /** In an instance that reaches no file, and draws no conclusions from rows. */

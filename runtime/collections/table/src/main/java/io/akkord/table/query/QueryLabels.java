@@ -2,10 +2,10 @@ package io.akkord.table.query;
 
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.Surroundings;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public final class QueryLabels {
     private QueryLabel next(String step, String text) {
         QueryLabel before = last.get();
         String id = before == null || before.step().equals(RUN)
-                ? "q" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX)
+                ? "q" + Long.toUnsignedString(Surroundings.uniqueId().getLeastSignificantBits(), Character.MAX_RADIX)
                 : before.id();
         QueryLabel label = new QueryLabel(id, step, Redaction.text(text.strip())).abbreviated(LONGEST_TEXT);
         last.set(label);

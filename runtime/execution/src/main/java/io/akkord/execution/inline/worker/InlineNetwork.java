@@ -2,6 +2,7 @@ package io.akkord.execution.inline.worker;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.EngineOwner;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.WorkerInfo;
@@ -27,13 +28,17 @@ import org.jspecify.annotations.Nullable;
 /** What the processes of one inline cluster share: their addresses, the checkpoint store and the state folder. */
 public final class InlineNetwork implements AutoCloseable {
     private final LinkCodecs codecs;
-    private final boolean isolatesWorkers;
+
     private final CheckpointStore store = CheckpointStore.inMemory();
     private final Map<String, InlineWorker> workers = new ConcurrentSkipListMap<>();
     private final AtomicInteger started = new AtomicInteger();
     private final List<Provisions> provisions = new ArrayList<>();
     private final MemoryTransfers transfers =
             new MemoryTransfers(host -> alive(host).map(InlineWorker::served));
+
+    /** Is null unless the workers are isolated. */
+    private final @Nullable EngineOwner engineOwner;
+
     private @Nullable Provisions shared;
     private volatile @Nullable InlineDirectory directory;
 
@@ -50,7 +55,7 @@ public final class InlineNetwork implements AutoCloseable {
      */
     public InlineNetwork(LinkCodecs codecs, boolean isolatesWorkers) {
         this.codecs = codecs;
-        this.isolatesWorkers = isolatesWorkers;
+        this.engineOwner = isolatesWorkers ? new EngineOwner(TaskEnvironment.current()) : null;
     }
 
     public LinkCodecs codecs() {
@@ -128,10 +133,12 @@ public final class InlineNetwork implements AutoCloseable {
     }
 
     Supplier<TaskEnvironment> newEnvironment() {
-        if (!isolatesWorkers) {
+        EngineOwner owner = engineOwner;
+        if (owner == null) {
             return TaskEnvironment::current;
         }
         TaskEnvironment own = new TaskEnvironment(newProvisions(this::stateFolder));
+        own.shared(EngineOwner.class, () -> owner);
         return () -> own;
     }
 

@@ -1,11 +1,11 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +33,7 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
                 if (known.containsKey(name)) {
                     snapshot.tables.put(name, known.get(name));
                 } else if (name.endsWith(".sst")) {
-                    String file = prefix + UUID.randomUUID() + ".sst";
+                    String file = prefix + Surroundings.uniqueId() + ".sst";
                     snapshot.tables.put(name, new Table(file, Files.size(local), folder.upload(local, file)));
                 } else {
                     snapshot.metadata.put(name, Files.readAllBytes(local));

@@ -2,6 +2,7 @@ package io.akkord.stream.internal.store;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -40,7 +40,7 @@ public record StateFolder(String name) {
     }
 
     public static StateFolder create(String stream) {
-        return new StateFolder(stream + "." + UUID.randomUUID());
+        return new StateFolder(stream + "." + Surroundings.uniqueId());
     }
 
     public String stream() {
