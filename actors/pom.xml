@@ -99,7 +99,6 @@
                 <exclude>io/akkord/actors/catalogue/**</exclude>
                 <exclude>io/akkord/actors/gateway/**</exclude>
                 <exclude>io/akkord/actors/guard/**</exclude>
-                <exclude>io/akkord/actors/errand/**</exclude>
                 <exclude>io/akkord/actors/inline/**</exclude>
                 <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
                 <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
@@ -113,7 +112,6 @@
                 <exclude>io/akkord/actors/node/BucketCode*</exclude>
                 <exclude>io/akkord/actors/index/**</exclude>
                 <exclude>io/akkord/actors/node/SpillLog*</exclude>
-                <exclude>io/akkord/actors/node/ServedResults*</exclude>
                 <exclude>io/akkord/actors/membership/JoinCheck*</exclude>
                 <exclude>io/akkord/actors/membership/LatestWorkers*</exclude>
                 <exclude>io/akkord/actors/membership/Trusting*</exclude>

@@ -32,9 +32,12 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * Sweep.of(
- *         Bank::new,
- *         (session, bank) -> session.compute("order-1", Task.call(bank::charge, 500).effect()),
- *         (session, bank) -> assertTrue(bank.charges() <= 1))
+ *         HashSet<String>::new,
+ *         (session, charges) -> session.compute(
+ *                 "order-1", Task.call(() -> charges.add(EffectToken.current().text())).effect()),
+ *         (session, charges) -> {
+ *             if (charges.size() > 1) throw new AssertionError("charged twice: " + charges);
+ *         })
  *     .verify();
  * }</pre>
  *

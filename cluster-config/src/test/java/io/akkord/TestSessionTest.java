@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.EffectToken;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
@@ -207,5 +208,18 @@ class TestSessionTest {
             own.advance(Duration.ofDays(90));
             assertThat(graphs.get(0).await()).hasSize(2000);
         }
+    }
+
+    @Test
+    void closingEndsWaitingGraphsAndLeavesResultsReadable() {
+        TestSession own = TestSession.start();
+        GraphHandle<byte[]> done = own.submit(Task.call(() -> new byte[5000]));
+        GraphHandle<String> waiting = own.submit(Task.awaiting("never", String.class));
+        own.close();
+
+        assertThat(done.await()).hasSize(5000);
+        assertThatThrownBy(waiting::await)
+                .isInstanceOf(GraphCancelledException.class)
+                .hasMessageContaining("closed");
     }
 }

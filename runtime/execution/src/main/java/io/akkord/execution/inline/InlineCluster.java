@@ -38,6 +38,7 @@ public final class InlineCluster implements AutoCloseable {
     private static final int SLOTS_ALONE = 256;
 
     private static final int SLOTS_AMONG_OTHERS = 4;
+    private static final int GRAPHS_AT_FULL_PACE = 16;
 
     final EventLoop loop;
     final ClassLoader loader;
@@ -71,6 +72,7 @@ public final class InlineCluster implements AutoCloseable {
         this.journal = new MemoryJournal(codecs.events(), MemoryJournal.DEFAULT_RETENTION);
         this.network = new InlineNetwork(codecs.links(), isolatesWorkers);
         this.coordinator = new InlineCoordinator(this);
+        loop.slowHousekeepingBy(() -> isConcurrent ? 1 : 1 + unfinished.count() / GRAPHS_AT_FULL_PACE);
     }
 
     public EventLoop loop() {

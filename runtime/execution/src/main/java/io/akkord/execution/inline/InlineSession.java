@@ -44,7 +44,7 @@ public class InlineSession extends ClientSession {
         this(new InlineCluster(EventLoop.inRealTime(), loader, InlineCodecs.NONE, false));
     }
 
-    /** Opens a session that closes its cluster with itself. */
+    /** Opens a session that owns its cluster. */
     public InlineSession(InlineCluster cluster) {
         this(cluster, cluster.loop.process("the client"), Role.OWNER);
     }
@@ -112,16 +112,13 @@ public class InlineSession extends ClientSession {
         return client.cluster.await(stage, limit);
     }
 
+    /** The owner ends the graphs that still wait. Its cluster then holds no thread or file, and the handles of its graphs stay readable. */
     @Override
     public void close() {
         if (role == Role.OWNER) {
             client.cluster.terminateGraphs();
-        }
-        if (role != Role.TASK) {
+        } else if (role == Role.CLIENT) {
             client.close();
-        }
-        if (role == Role.OWNER) {
-            client.cluster.close();
         }
     }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects one worker process to the rest of its inline cluster. */
 final class InlineWorkerHost implements InlineWorker.Host {
+    /** Beyond this number, the waiting methods of a plain test session are replayed. */
+    private static final int MOST_THREADS = 1000;
+
     final LoopProcess process;
     final InlineWorker worker;
     private final InlineCluster cluster;
@@ -47,7 +50,10 @@ final class InlineWorkerHost implements InlineWorker.Host {
 
     @Override
     public boolean needsThread(TaskRow row, OperationSpec operation) {
-        return cluster.isConcurrent() || (cluster.loop.isVirtual() && MayWait.of(operation, cluster.loader));
+        return cluster.isConcurrent()
+                || (cluster.loop.isVirtual()
+                        && cluster.loop.waitingThreads() < MOST_THREADS
+                        && MayWait.of(operation, cluster.loader));
     }
 
     @Override

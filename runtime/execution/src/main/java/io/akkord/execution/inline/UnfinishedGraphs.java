@@ -41,6 +41,10 @@ public final class UnfinishedGraphs {
         withTimers.removeIf(GraphId::isTransient);
     }
 
+    int count() {
+        return graphs.size();
+    }
+
     /** Whether a graph other than a schedule waits for a time. */
     boolean hasTimer() {
         return !withTimers.isEmpty();

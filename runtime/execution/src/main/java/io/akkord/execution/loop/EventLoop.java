@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,16 @@ public final class EventLoop implements AutoCloseable {
     /** From now on the seed decides which process or fiber runs next. Without one, they run in the order of their arrival. */
     public void shuffle(long seed) {
         locked(() -> order = new SplittableRandom(seed));
+    }
+
+    /** Every running graph ticks, so with many of them less monotonic time may pass in each call and before each jump. */
+    public void slowHousekeepingBy(IntSupplier factor) {
+        clock.slowdown = factor;
+    }
+
+    /** Counts the fibers that wait on threads of their own. Needs the lock. */
+    public int waitingThreads() {
+        return parked.size();
     }
 
     public void interfereWith(Interference other) {

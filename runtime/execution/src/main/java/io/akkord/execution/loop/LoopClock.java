@@ -3,6 +3,7 @@ package io.akkord.execution.loop;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * The two clocks of a loop, with their timers.
@@ -31,6 +32,9 @@ final class LoopClock {
     private long lastProgress;
     private long settledAt;
 
+    /** Divides the monotonic time that passes only for housekeeping. */
+    IntSupplier slowdown = () -> 1;
+
     LoopClock(Optional<Instant> virtualStart) {
         this.isVirtual = virtualStart.isPresent();
         this.wallMillis = virtualStart.map(Instant::toEpochMilli).orElse(0L);
@@ -57,7 +61,7 @@ final class LoopClock {
     }
 
     void expectTick() {
-        settledAt = Math.max(settledAt, nanos + TICK_NANOS);
+        settledAt = Math.max(settledAt, nanos + TICK_NANOS / slowdown.getAsInt());
     }
 
     /** Runs one timer or alarm that is due without any waiting, and returns whether there was one. */
@@ -93,7 +97,7 @@ final class LoopClock {
             return runUntil(lastProgress + RECOVERY_NANOS);
         }
         long gap = Math.max(TICK_NANOS, Math.min(LONGEST_SKIP_NANOS, TimeUnit.MILLISECONDS.toNanos(next - wallMillis)));
-        if (!runUntil(Math.max(settledAt, lastProgress + gap))) {
+        if (!runUntil(Math.max(settledAt, lastProgress + gap / slowdown.getAsInt()))) {
             wallMillis = next;
             progressed();
         }

@@ -6,6 +6,7 @@ import io.akkord.api.SweepReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.samples.support.Options;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +31,12 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(names = "--only", paramLabel = "RUN", description = "Repeats the one run that a report names.")
     private @Nullable String only;
 
+    @Option(
+            names = "--rounds",
+            description =
+                    "Repeats the whole sweep, and reports the last round. The first ones warm up the JVM. Default: ${DEFAULT-VALUE}.")
+    private int rounds = 1;
+
     @Option(names = "--json", description = "Prints the result as one JSON object.")
     private boolean json;
 
@@ -40,6 +47,10 @@ public final class SweepCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Sweep<Providers> sweep = configured();
+        Options.requireAtLeast("--rounds", rounds, 1);
+        for (int round = 1; round < rounds; round++) {
+            sweep.run();
+        }
         long began = System.nanoTime();
         SweepReport report = sweep.run();
         long runsPerSecond = Math.round(report.runs() * 1e9 / (System.nanoTime() - began));
@@ -54,7 +65,8 @@ public final class SweepCommand implements Callable<Integer> {
                                 .put("runsPerSecond", runsPerSecond)
                                 .put("report", report.toString())
                         : report);
-        terminal.say(runsPerSecond + " runs a second, including the warm-up; trace " + report.trace());
+        terminal.say(runsPerSecond + " runs a second" + (rounds == 1 ? ", including the warm-up" : "") + "; trace "
+                + report.trace());
         return report.violations().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The life of one release of the chart, step by step, with TLS, PostgreSQL and a bucket. No node is given an address. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("kubernetes")
+@Tag("release")
 class ClusterInPodsTest {
 
     private static final List<AutoCloseable> STARTED = new ArrayList<>();
@@ -174,7 +175,6 @@ class ClusterInPodsTest {
 
     @Test
     @Order(6)
-    @Tag("release")
     void workersFindCoordinatorsThatAllCameBackAtOtherAddresses() throws Exception {
         coordinators.forEach(pod -> pod.node().kill());
         plane.kubectl("delete pods", coordinators.get(1).name, coordinators.get(2).name)
@@ -189,7 +189,6 @@ class ClusterInPodsTest {
 
     @Test
     @Order(7)
-    @Tag("release")
     void aScalerThatIsStartedAgainKnowsTheWorkersByTheirPodsAndLetsIdleOnesGo() throws Exception {
         Child again = scaler.exec(
                 Main.class, "scale", "kubernetes", "--deployment=nightly-worker", "--max=0", "--idle=1s", "--json");
