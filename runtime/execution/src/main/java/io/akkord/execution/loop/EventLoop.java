@@ -97,7 +97,7 @@ public final class EventLoop implements AutoCloseable {
         locked(() -> order = new SplittableRandom(seed));
     }
 
-    /** Every running graph ticks, so with many of them less monotonic time may pass in each call and before each jump. */
+    /** Every running graph ticks, so with many of them the monotonic clock has to run more slowly. */
     public void slowHousekeepingBy(IntSupplier factor) {
         clock.slowdown = factor;
     }

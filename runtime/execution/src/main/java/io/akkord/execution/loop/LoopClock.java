@@ -28,7 +28,8 @@ final class LoopClock {
     private final boolean isVirtual;
     private volatile long wallMillis;
     private volatile long nanos;
-    private long realOrigin = System.nanoTime();
+    private long lastReading = System.nanoTime();
+    private long realNanos;
     private long lastProgress;
     private long settledAt;
 
@@ -76,8 +77,9 @@ final class LoopClock {
     /** A loop that nobody has driven for long is treated like a machine that was suspended. */
     private long realNanos() {
         long now = System.nanoTime();
-        realOrigin += Math.max(0, now - realOrigin - nanos - RECOVERY_NANOS);
-        return now - realOrigin;
+        realNanos = Math.min(nanos + RECOVERY_NANOS, realNanos + (now - lastReading) / slowdown.getAsInt());
+        lastReading = now;
+        return realNanos;
     }
 
     /** Runs one of the timers that must pass before a call of a test returns. */
@@ -116,6 +118,8 @@ final class LoopClock {
     /** In real time, how long a thread may sleep before something is due. */
     long nanosUntilDue(boolean withTimers) {
         long alarm = TimeUnit.MILLISECONDS.toNanos(alarms.nextDue() - wallMillis());
-        return withTimers ? Math.min(alarm, timers.nextDue() - realNanos()) : alarm;
+        return withTimers
+                ? Math.min(alarm, Math.min(RECOVERY_NANOS, timers.nextDue() - realNanos()) * slowdown.getAsInt())
+                : alarm;
     }
 }
