@@ -3,6 +3,7 @@ package io.akkord.execution.loop;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * The two clocks of a loop, with their timers.
@@ -27,9 +28,13 @@ final class LoopClock {
     private final boolean isVirtual;
     private volatile long wallMillis;
     private volatile long nanos;
-    private long realOrigin = System.nanoTime();
+    private long lastReading = System.nanoTime();
+    private long realNanos;
     private long lastProgress;
     private long settledAt;
+
+    /** Divides the monotonic time that passes only for housekeeping. */
+    IntSupplier slowdown = () -> 1;
 
     LoopClock(Optional<Instant> virtualStart) {
         this.isVirtual = virtualStart.isPresent();
@@ -57,7 +62,7 @@ final class LoopClock {
     }
 
     void expectTick() {
-        settledAt = Math.max(settledAt, nanos + TICK_NANOS);
+        settledAt = Math.max(settledAt, nanos + TICK_NANOS / slowdown.getAsInt());
     }
 
     /** Runs one timer or alarm that is due without any waiting, and returns whether there was one. */
@@ -72,8 +77,9 @@ final class LoopClock {
     /** A loop that nobody has driven for long is treated like a machine that was suspended. */
     private long realNanos() {
         long now = System.nanoTime();
-        realOrigin += Math.max(0, now - realOrigin - nanos - RECOVERY_NANOS);
-        return now - realOrigin;
+        realNanos = Math.min(nanos + RECOVERY_NANOS, realNanos + (now - lastReading) / slowdown.getAsInt());
+        lastReading = now;
+        return realNanos;
     }
 
     /** Runs one of the timers that must pass before a call of a test returns. */
@@ -93,7 +99,7 @@ final class LoopClock {
             return runUntil(lastProgress + RECOVERY_NANOS);
         }
         long gap = Math.max(TICK_NANOS, Math.min(LONGEST_SKIP_NANOS, TimeUnit.MILLISECONDS.toNanos(next - wallMillis)));
-        if (!runUntil(Math.max(settledAt, lastProgress + gap))) {
+        if (!runUntil(Math.max(settledAt, lastProgress + gap / slowdown.getAsInt()))) {
             wallMillis = next;
             progressed();
         }
@@ -112,6 +118,8 @@ final class LoopClock {
     /** In real time, how long a thread may sleep before something is due. */
     long nanosUntilDue(boolean withTimers) {
         long alarm = TimeUnit.MILLISECONDS.toNanos(alarms.nextDue() - wallMillis());
-        return withTimers ? Math.min(alarm, timers.nextDue() - realNanos()) : alarm;
+        return withTimers
+                ? Math.min(alarm, Math.min(RECOVERY_NANOS, timers.nextDue() - realNanos()) * slowdown.getAsInt())
+                : alarm;
     }
 }
