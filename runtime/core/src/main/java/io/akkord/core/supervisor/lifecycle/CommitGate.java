@@ -36,9 +36,13 @@ final class CommitGate {
         ahead.hold(inherited);
     }
 
+    boolean isCommitted() {
+        return state.eventNumber() == committedEvent;
+    }
+
     /** On a full disk only held events are committed, from its reserve, because a worker already relies on them. */
     boolean needsCommitBefore(GraphCommand command) {
-        if (state.eventNumber() == committedEvent || hasNoReply(command)) {
+        if (isCommitted() || hasNoReply(command)) {
             return false;
         }
         return host.space().isAtLeast(SpaceLevel.NO_WRITES) ? ahead.isHolding() : !sharesCommit(command);

@@ -122,6 +122,11 @@ public final class CatalogueEntry {
         }
     }
 
+    /** Asks the catalogue to wake the graph even if this supervisor has decided to passivate it. */
+    public void requestWakeUpNow() {
+        catalogue.tell(new CatalogueCommand.GraphAsleep(id.value()));
+    }
+
     private Optional<CatalogueCommand> later() {
         return scheduler.passivation().wakeMillis().map(millis -> new CatalogueCommand.WakeLater(id.value(), millis));
     }
