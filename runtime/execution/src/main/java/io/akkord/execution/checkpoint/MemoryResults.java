@@ -35,7 +35,7 @@ final class MemoryResults implements ResultFiles {
         ChunkedBytes bytes =
                 new ChunkedBytes(CheckpointHeader.LENGTH + draft.result().size());
         draft.writeTo(bytes);
-        return Surroundings.write(RESOURCE, action("write", file), () -> {
+        return Surroundings.write(RESOURCE, action("writing", file), () -> {
             draft.beforeVisible().run();
             return bytes.equals(files.merge(file, bytes, (present, added) -> replace ? added : present));
         });
@@ -43,7 +43,7 @@ final class MemoryResults implements ResultFiles {
 
     @Override
     public <T> T read(String file, ResultReader<T> reader) throws IOException {
-        ChunkedBytes bytes = find("read", file);
+        ChunkedBytes bytes = find("reading", file);
         return reader.read(bytes.open(0, bytes.size()), bytes.size());
     }
 
@@ -54,24 +54,24 @@ final class MemoryResults implements ResultFiles {
 
     @Override
     public byte[] range(String file, long offset, int length) throws IOException {
-        return find("read a part of", file).open(offset, length).readAllBytes();
+        return find("reading a part of", file).open(offset, length).readAllBytes();
     }
 
     @Override
     public long size(String file) throws IOException {
-        return find("look for", file).size();
+        return find("looking for", file).size();
     }
 
     @Override
     public ResultLocation locate(String file) throws IOException {
-        return new ResultLocation.InMemory(find("open", file));
+        return new ResultLocation.InMemory(find("opening", file));
     }
 
     @Override
     public boolean link(String file, String second) {
         try {
-            ChunkedBytes bytes = find("open", file);
-            return Surroundings.write(RESOURCE, action("write", second), () -> {
+            ChunkedBytes bytes = find("opening", file);
+            return Surroundings.write(RESOURCE, action("writing", second), () -> {
                 files.put(second, bytes);
                 return true;
             });
@@ -82,7 +82,7 @@ final class MemoryResults implements ResultFiles {
 
     @Override
     public List<String> folders() throws IOException {
-        return Surroundings.read(RESOURCE, () -> "list all graphs", () -> files.keySet().stream()
+        return Surroundings.read(RESOURCE, () -> "listing all graphs", () -> files.keySet().stream()
                 .map(file -> file.substring(0, file.indexOf('/')))
                 .distinct()
                 .sorted()
@@ -97,7 +97,7 @@ final class MemoryResults implements ResultFiles {
     public List<String> names(String folder) throws IOException {
         return within(folder).isEmpty()
                 ? List.of()
-                : Surroundings.read(RESOURCE, action("list", folder), () -> within(folder).keySet().stream()
+                : Surroundings.read(RESOURCE, action("listing", folder), () -> within(folder).keySet().stream()
                         .map(file -> file.substring(folder.length() + 1))
                         .toList());
     }
@@ -105,7 +105,7 @@ final class MemoryResults implements ResultFiles {
     @Override
     public void delete(String file) throws IOException {
         if (files.containsKey(file)) {
-            Surroundings.write(RESOURCE, action("delete", file), () -> files.remove(file) != null);
+            Surroundings.write(RESOURCE, action("deleting", file), () -> files.remove(file) != null);
         }
     }
 
@@ -117,7 +117,7 @@ final class MemoryResults implements ResultFiles {
     @Override
     public boolean rename(String folder, String other) throws IOException {
         return within(other).isEmpty()
-                && Surroundings.write(RESOURCE, action("rename", folder), () -> {
+                && Surroundings.write(RESOURCE, action("renaming", folder), () -> {
                     within(folder).forEach((file, bytes) -> files.put(other + file.substring(folder.length()), bytes));
                     within(folder).clear();
                     return true;

@@ -186,8 +186,8 @@ final class PointCounter implements ClusterListener {
     public void afterCommit(Commit commit) throws IOException {
         promises.committed(commit);
         for (GraphEvent event : commit.events()) {
-            if (event instanceof GraphEvent.GraphCompleted end) {
-                story.add("graph " + commit.graph() + " ends as " + end.outcome());
+            Wording.news(event).ifPresent(news -> story.add("graph " + commit.graph() + " " + news));
+            if (event instanceof GraphEvent.GraphCompleted) {
                 callsRecorded.keySet().removeIf(task -> task.graph()
                         .equals(commit.graph().value()));
             } else if (event instanceof GraphEvent.TasksCalled called) {

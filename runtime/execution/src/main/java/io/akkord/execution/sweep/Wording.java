@@ -13,6 +13,7 @@ import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Describes tasks and commits in the user's names. */
@@ -40,7 +41,8 @@ final class Wording {
         }
         OperationSpec operation = graph.operation(task);
         return switch (operation.kind()) {
-            case FIRST, WITHIN, GATHER, AWAIT -> "Task." + name;
+            case FIRST, WITHIN, GATHER -> "Task." + name;
+            case AWAIT -> "the awaited " + name;
             case CALL -> operation.belongsToLibrary() ? name : name + arguments(graph, task);
             default -> name;
         };
@@ -87,17 +89,24 @@ final class Wording {
 
     private static String event(ClusterListener.Commit commit, GraphEvent event) {
         if (event instanceof GraphEvent.TasksCompleted completed) {
-            return "the result of "
-                    + task(commit.state(), completed.completions().tasks()[0]);
+            int task = completed.completions().tasks()[0];
+            return (isWait(commit, task) ? "" : "the result of ") + task(commit.state(), task);
         }
         if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            return "the start of " + task(commit.state(), dispatched.tasks()[0]);
+            int task = dispatched.tasks()[0];
+            return (isWait(commit, task) ? "the arrival of " : "the start of ") + task(commit.state(), task);
         }
         if (event instanceof GraphEvent.TaskFailed failed) {
             return "the failure of " + task(commit.state(), failed.task());
         }
-        if (event instanceof GraphEvent.SignalReceived || event instanceof GraphEvent.TypedSignalReceived) {
-            return "a signal to " + commit.graph();
+        if (event instanceof GraphEvent.RetryScheduled retry) {
+            return "a failed attempt of " + task(commit.state(), retry.task());
+        }
+        if (event instanceof GraphEvent.TimersSet) {
+            return "a timer of " + commit.graph();
+        }
+        if (signal(event).isPresent()) {
+            return signal(event).get() + " to " + commit.graph();
         }
         if (event instanceof GraphEvent.GraphSubmitted) {
             return "the submission of " + commit.graph();
@@ -106,6 +115,28 @@ final class Wording {
             return "the passivation of " + commit.graph();
         }
         return event instanceof GraphEvent.GraphCompleted ? "the end of " + commit.graph() : "";
+    }
+
+    private static boolean isWait(ClusterListener.Commit commit, int task) {
+        return commit.state().graph().operation(task).kind() == OperationSpec.Kind.AWAIT;
+    }
+
+    private static Optional<String> signal(GraphEvent event) {
+        GraphEvent plain = event instanceof GraphEvent.TypedSignalReceived typed ? typed.signal() : event;
+        return plain instanceof GraphEvent.SignalReceived signal
+                ? Optional.of("the signal \"" + signal.name() + '"')
+                : Optional.empty();
+    }
+
+    /** Describes what has happened to a graph, if the event is worth a line among the steps of a report. */
+    static Optional<String> news(GraphEvent event) {
+        if (event instanceof GraphEvent.GraphCompleted end) {
+            return Optional.of("ends as " + end.outcome());
+        }
+        if (event instanceof GraphEvent.GraphPassivated) {
+            return Optional.of("is passivated (unloaded while it waits)");
+        }
+        return signal(event).map(signal -> "receives " + signal);
     }
 
     static String failure(Throwable thrown) {
