@@ -3,8 +3,10 @@ package io.akkord.samples.sweeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.Session;
 
 /** Checks how the graphs of a sweep have ended. A sweep may have cancelled any of them. */
 final class Outcomes {
@@ -23,5 +25,20 @@ final class Outcomes {
             Object result = graph.await();
             assertThat(result).isEqualTo(expected);
         }
+    }
+
+    /** The workflow may have ended while it waited, which is for the check to judge. */
+    static void signalUnlessEnded(Session akkord, GraphHandle<?> graph, String name) {
+        try {
+            akkord.signal(graph.id(), name, true, name + "-1");
+        } catch (GraphRejectedException e) {
+            if (!stateOf(graph).isFinal()) {
+                throw e;
+            }
+        }
+    }
+
+    static boolean isAnyCancelled(Session akkord) {
+        return Results.await(akkord.graphs()).stream().anyMatch(graph -> graph.state() == GraphStatus.State.CANCELLED);
     }
 }

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps the sagas of the manual and the samples. Every booking that has happened must be kept or released. */
 class SagaSweepsTest {
-    private static final Duration THINKING_TIME = Duration.ofSeconds(1);
+    private static final Duration THINKING_TIME = Duration.ofSeconds(5);
 
     @Test
     void theTutorialShipsOrReleasesAnOrder() {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 2_500))),
-                (akkord, services) -> services.assertHistoryIsOneOf("", "reserve, release", "reserve, charge, ship"));
+                (akkord, services) -> assertOrder(akkord, services, "reserve, charge, ship", "shipped"));
 
         KnownFaults.assertExactlyFoundBy("paid order", sweep.withMaxRuns(100));
     }
@@ -43,7 +43,7 @@ class SagaSweepsTest {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 99_000))),
-                (akkord, services) -> services.assertHistoryIsOneOf("", "reserve, release"));
+                (akkord, services) -> assertOrder(akkord, services, "reserve, release", "not paid: card declined"));
 
         KnownFaults.assertExactlyFoundBy("declined order", sweep.withMaxRuns(60));
     }
@@ -53,13 +53,7 @@ class SagaSweepsTest {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> place(akkord, Task.call(() -> springOrder(services))),
-                (akkord, services) -> {
-                    if (Outcomes.isCancelled(akkord.attach("order"))) {
-                        services.assertHistoryIsOneOf("", "reserve, release", "reserve, charge");
-                    } else {
-                        services.assertHistoryIsOneOf("reserve, charge");
-                    }
-                });
+                (akkord, services) -> assertOrder(akkord, services, "reserve, charge", "paid"));
 
         KnownFaults.assertExactlyFoundBy("Spring order", sweep.withMaxRuns(60));
     }
@@ -67,8 +61,18 @@ class SagaSweepsTest {
     private static void place(TestSession akkord, Task<String> workflow) {
         GraphHandle<String> order = akkord.submit("order", workflow.impure());
         akkord.advance(THINKING_TIME);
-        akkord.signal("order", "approved", true, "approval-1");
-        order.await();
+        Outcomes.signalUnlessEnded(akkord, order, "approved");
+    }
+
+    /** Only a cancellation is a reason to release the goods of an order that could be paid. */
+    private static void assertOrder(Session akkord, Services shop, String history, String result) {
+        GraphHandle<String> order = akkord.attach("order", String.class);
+        if (Outcomes.isCancelled(order)) {
+            shop.assertHistoryIsOneOf("", "reserve, release", history);
+        } else {
+            shop.assertHistoryIsOneOf(history);
+            assertThat(order.await()).isEqualTo(result);
+        }
     }
 
     static String order(Services shop, int cents) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
 import io.akkord.api.GraphHandle;
-import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
@@ -52,8 +51,7 @@ class WorkflowSweepsTest {
                 },
                 (akkord, services) -> {
                     assertThat(services.actions()).doesNotHaveDuplicates();
-                    if (Results.await(akkord.graphs()).stream()
-                            .noneMatch(graph -> graph.state() == GraphStatus.State.CANCELLED)) {
+                    if (!Outcomes.isAnyCancelled(akkord)) {
                         services.assertHistoryIsOneOf("report of 2001-01-01T03:00:00Z, report of 2001-01-02T03:00:00Z");
                     }
                 });
@@ -87,14 +85,31 @@ class WorkflowSweepsTest {
     }
 
     @Test
+    void aWorkflowThatIsPassivatedRightAfterASlowStepWakesOnTime() {
+        var sweep = Sweep.of(
+                Services::new,
+                (akkord, services) -> {
+                    Task<String> baked = Task.call(services::actAfter, "bake", 20_000)
+                            .effect()
+                            .delayedBy(Duration.ofHours(1));
+                    akkord.submit("cake", baked.flatMap(cool -> services.step("deliver")));
+                    akkord.advance(Duration.ofMinutes(65));
+                    services.assertHistoryOf(akkord.attach("cake"), "bake", "deliver");
+                },
+                (akkord, services) ->
+                        Outcomes.assertResultUnlessCancelled(akkord.attach("cake", String.class), "deliver"));
+
+        KnownFaults.assertExactlyFoundBy("slow step", sweep.withMaxRuns(40));
+    }
+
+    @Test
     void aParentSignalsItsChildAndImportsItsLargeResult() {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> akkord.compute(
                         "parent", Task.call(() -> parent(services)).impure()),
                 (akkord, services) -> {
-                    if (Results.await(akkord.graphs()).stream()
-                            .noneMatch(graph -> graph.state() == GraphStatus.State.CANCELLED)) {
+                    if (!Outcomes.isAnyCancelled(akkord)) {
                         assertThat(akkord.attach("parent", String.class).await())
                                 .isEqualTo(Services.receipt("ship to Ada"));
                         services.assertHistoryIsOneOf("ship to Ada, notify");
@@ -127,15 +142,16 @@ class WorkflowSweepsTest {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> {
-                    akkord.submit(
+                    GraphHandle<String> order = akkord.submit(
                             "order", Task.call(() -> chargeOrInvoice(services)).impure());
-                    akkord.advance(Duration.ofSeconds(1));
-                    akkord.signal("order", "packed", true, "packed-1");
+                    akkord.advance(Duration.ofSeconds(5));
+                    Outcomes.signalUnlessEnded(akkord, order, "packed");
                 },
                 (akkord, services) -> {
                     GraphHandle<?> order = akkord.attach("order", Object.class);
-                    services.assertHistoryOf(order, "charge", "ship");
+                    assertThat(services.actions()).doesNotContain("invoice");
                     Outcomes.assertResultUnlessCancelled(order, Services.receipt("charge"));
+                    services.assertHistoryOf(order, "charge", "ship");
                 });
 
         KnownFaults.assertExactlyFoundBy("large reply", sweep.withMaxRuns(80));
