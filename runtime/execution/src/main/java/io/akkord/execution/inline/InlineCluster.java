@@ -2,6 +2,7 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.worker.state.TaskRow;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The processes of an inline cluster, and the storage that survives them. */
@@ -36,6 +38,7 @@ public final class InlineCluster implements AutoCloseable {
     private static final int SLOTS_ALONE = 256;
 
     private static final int SLOTS_AMONG_OTHERS = 4;
+    private static final int GRAPHS_AT_FULL_PACE = 16;
 
     final EventLoop loop;
     final ClassLoader loader;
@@ -58,6 +61,7 @@ public final class InlineCluster implements AutoCloseable {
     private SplittableRandom random;
     private List<String> workerNames = List.of("inline");
     private volatile boolean isConcurrent;
+    private volatile Predicate<ClusterFeature> features = any -> true;
 
     /** @param isolatesWorkers as for {@link InlineNetwork} */
     public InlineCluster(EventLoop loop, ClassLoader loader, InlineCodecs codecs, boolean isolatesWorkers) {
@@ -68,6 +72,7 @@ public final class InlineCluster implements AutoCloseable {
         this.journal = new MemoryJournal(codecs.events(), MemoryJournal.DEFAULT_RETENTION);
         this.network = new InlineNetwork(codecs.links(), isolatesWorkers);
         this.coordinator = new InlineCoordinator(this);
+        loop.slowHousekeepingBy(() -> isConcurrent ? 1 : 1 + unfinished.count() / GRAPHS_AT_FULL_PACE);
     }
 
     public EventLoop loop() {
@@ -115,6 +120,15 @@ public final class InlineCluster implements AutoCloseable {
                     .toList();
             isConcurrent = true;
         });
+    }
+
+    /** Hides features from all sessions, those of tasks too, so that libraries behave as on a cluster of an older version. */
+    public void offerOnly(Predicate<ClusterFeature> offered) {
+        features = offered;
+    }
+
+    boolean offers(ClusterFeature feature) {
+        return features.test(feature);
     }
 
     boolean isConcurrent() {

@@ -6,6 +6,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -43,7 +44,7 @@ public class InlineSession extends ClientSession {
         this(new InlineCluster(EventLoop.inRealTime(), loader, InlineCodecs.NONE, false));
     }
 
-    /** Opens a session that closes its cluster with itself. */
+    /** Opens a session that owns its cluster. */
     public InlineSession(InlineCluster cluster) {
         this(cluster, cluster.loop.process("the client"), Role.OWNER);
     }
@@ -92,6 +93,11 @@ public class InlineSession extends ClientSession {
     }
 
     @Override
+    public boolean supports(ClusterFeature feature) {
+        return client.cluster.offers(feature);
+    }
+
+    @Override
     public Instant now() {
         return Instant.ofEpochMilli(client.cluster.loop.wallMillis());
     }
@@ -106,16 +112,13 @@ public class InlineSession extends ClientSession {
         return client.cluster.await(stage, limit);
     }
 
+    /** The owner ends the graphs that still wait. Its cluster then holds no thread or file, and the handles of its graphs stay readable. */
     @Override
     public void close() {
         if (role == Role.OWNER) {
             client.cluster.terminateGraphs();
-        }
-        if (role != Role.TASK) {
+        } else if (role == Role.CLIENT) {
             client.close();
-        }
-        if (role == Role.OWNER) {
-            client.cluster.close();
         }
     }
 }

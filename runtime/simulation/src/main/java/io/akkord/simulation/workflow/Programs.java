@@ -118,6 +118,12 @@ final class Programs {
             String path = "stage" + left;
             outputs.put(path, dice.chance(trees) ? tree(path, variant) : stage(path));
         }
+        if (dice.chance(0.25)) {
+            outputs.put(
+                    "reminder",
+                    Steps.call(Verb.CHARGE.at("reminder"), Task.after(Duration.ofSeconds(20)))
+                            .effect());
+        }
         return outputs;
     }
 

@@ -1,8 +1,10 @@
 package io.akkord.core.worker.dataflow;
 
+import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.WorkerGraph;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,14 @@ public final class EarlySubscriptions {
     public void add(String graph, String from, int[] tasks, long nowNanos) {
         byGraph.values().removeIf(all -> nowNanos - all.get(all.size() - 1).nanos() > KEPT_NANOS);
         byGraph.computeIfAbsent(graph, id -> new ArrayList<>()).add(new Early(from, tasks, nowNanos));
+    }
+
+    /** A graph begins anew. Its open subscriptions are kept, because they may come from peers that heard of that sooner. */
+    public void keepFrom(WorkerGraph dropped, long nowNanos) {
+        for (LocalTask local : dropped.all(each -> each.subscribers != null)) {
+            Objects.requireNonNull(local.subscribers)
+                    .forEach(peer -> add(dropped.id, peer.workerId, new int[] {local.task}, nowNanos));
+        }
     }
 
     /** The graph is here now. */
