@@ -6,12 +6,15 @@ import io.akkord.storage.OutputFolder.Part;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.RenamingStore;
+import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Store;
+import io.akkord.storage.store.Unavailable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -28,6 +31,7 @@ import java.util.regex.Pattern;
  * which any other file has content.
  */
 record RenameCommitter(RenamingStore store, Location target, OutputFolder output) implements Committer {
+    private static final Retries PUTTING_BACK = new Retries(Duration.ofMinutes(1));
     private static final String TRIES = ".tries";
     private static final String COMMIT = ".commit";
     private static final String TRASH = ".trash";
@@ -160,11 +164,27 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
             }
             store.rename(fresh, target);
         } catch (IOException e) {
-            if (exists(old) && !exists(target)) {
-                store.rename(old, target);
-            }
+            putBack();
             throw e;
         }
+    }
+
+    /** Waits for a local file system that has stopped working, as other stores do, because the target would stay missing. */
+    private void putBack() throws IOException {
+        PUTTING_BACK.get(target, () -> {
+            try {
+                if (exists(old()) && !exists(target)) {
+                    store.rename(old(), target);
+                }
+                return true;
+            } catch (FileSystemException e) {
+                // The subclasses are definite answers, such as a missing permission.
+                throw target.isLocal() && e.getClass() == FileSystemException.class
+                        ? new Unavailable(
+                                "of the file system", e.getReason() + "; the former contents may be in " + old())
+                        : e;
+            }
+        });
     }
 
     /** Also deletes the files of other writes that can no longer commit. */

@@ -7,6 +7,7 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.testkit.MockS3;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,6 +126,20 @@ class AccessPointsTest extends Surroundings {
         assertThatThrownBy(() -> storage.write(directory + "/a", out -> out.write(1)))
                 .isInstanceOf(FileSystemException.class);
         assertThat(directory.toFile().list()).containsExactly("a");
+    }
+
+    @Test
+    void anOutageBetweenTheTwoRenamesLeavesTheFormerContents() throws IOException {
+        Path former = Files.writeString(
+                Files.createDirectory(directory.resolve("sales")).resolve("old.csv"), "1");
+        before = action -> {
+            if (Files.notExists(former) && slept.toSeconds() < 10) {
+                throw new IOException("away");
+            }
+        };
+
+        assertThatThrownBy(() -> pointsOfReplacing(directory + "/sales")).hasMessageContaining("away");
+        assertThat(former).hasContent("1");
     }
 
     @Test

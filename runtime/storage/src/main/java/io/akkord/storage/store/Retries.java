@@ -42,7 +42,7 @@ public record Retries(Duration patience) {
                 }));
     }
 
-    <T> T get(Location about, Call<T> call) throws IOException {
+    public <T> T get(Location about, Call<T> call) throws IOException {
         long firstFailure = 0;
         Duration paused = Duration.ZERO;
         for (int tries = 1; ; tries++) {
