@@ -11,6 +11,7 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
@@ -18,6 +19,7 @@ import io.akkord.core.message.Failure;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.task.Failures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -142,7 +144,7 @@ record Actions(Caller caller, OwnGraph graph) {
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE_MILLIS);
+            Surroundings.sleep(Duration.ofMillis(PAUSE_MILLIS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AkkordException("interrupted while waiting for the cluster", e);

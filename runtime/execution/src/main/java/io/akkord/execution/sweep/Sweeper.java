@@ -56,15 +56,25 @@ public final class Sweeper {
                 ? all
                 : sample(all, first.points(), mostRuns - 1 - mostRuns / RUNS_FOR_A_PAIR, random);
         List<SweepCase> pairs = new ArrayList<>();
+        List<SweepCase> deploysInOutages = new ArrayList<>();
         for (SweepCase.Injection single : singles) {
             SweepRun.Result result = run(plain.and(single), Optional.of(first));
             List<SweepCase.Injection> later = injections(result.points(), single.point(), disturbances);
             if (result.violation().isEmpty() && !later.isEmpty()) {
                 pairs.add(plain.and(single).and(later.get(random.nextInt(later.size()))));
+                // Without an outage, the old version often finishes its write before the new one takes over.
+                if (single.disturbance() == Disturbance.DEPLOY
+                        && disturbances.contains(Disturbance.OUTAGE)
+                        && first.points().get(single.point() - 1).isVisibleWrite()) {
+                    deploysInOutages.add(plain.and(new SweepCase.Injection(Disturbance.OUTAGE, single.point()))
+                            .and(new SweepCase.Injection(Disturbance.DEPLOY, single.point() + 1)));
+                }
             }
         }
         Collections.shuffle(pairs, random);
-        pairs.stream().limit(mostRuns - runs).forEach(pair -> run(pair, Optional.of(first)));
+        Stream.concat(deploysInOutages.stream().limit((mostRuns - runs) / 2), pairs.stream())
+                .limit(mostRuns - runs)
+                .forEach(pair -> run(pair, Optional.of(first)));
         return report(first);
     }
 
