@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares what a sweep finds with the list of known faults, so that a test fails both for a new fault and for a mended one. */
 final class KnownFaults {
@@ -24,7 +25,8 @@ final class KnownFaults {
         boolean covers(SweepReport.Violation violation) {
             return (disturbance.equals("NONE")
                             ? violation.disturbances().isEmpty()
-                            : violation.disturbances().contains(Disturbance.valueOf(disturbance)))
+                            : disturbance.equals("ANY")
+                                    || violation.disturbances().contains(Disturbance.valueOf(disturbance)))
                     && text.matcher(violation.situation() + ": " + violation.problem())
                             .find();
         }
@@ -32,8 +34,18 @@ final class KnownFaults {
 
     private KnownFaults() {}
 
-    static void assertExactlyFoundBy(String name, Sweep<?> sweep) {
+    static void assertExactlyFoundBy(String name, Sweep<?>... sweeps) {
         List<Entry> known = entriesOf(name);
+        List<SweepReport.Violation> found = Stream.of(sweeps)
+                .flatMap(sweep -> knownViolationsOf(name, sweep, known).stream())
+                .toList();
+        assertThat(known)
+                .filteredOn(entry -> found.stream().noneMatch(entry::covers))
+                .as("faults that the sweep \"%s\" no longer finds: remove them from %s", name, FILE)
+                .isEmpty();
+    }
+
+    private static List<SweepReport.Violation> knownViolationsOf(String name, Sweep<?> sweep, List<Entry> known) {
         SweepReport report = RUNS.map(runs -> sweep.withMaxRuns(runs).run()).orElseGet(sweep::run);
         List<SweepReport.Violation> unknown = report.violations().stream()
                 .filter(violation -> known.stream().noneMatch(entry -> entry.covers(violation)))
@@ -46,10 +58,7 @@ final class KnownFaults {
                             + new SweepReport(report.points(), report.runs(), unknown, report.trace()),
                     unknown.get(0).cause().orElse(null));
         }
-        assertThat(known)
-                .filteredOn(entry -> report.violations().stream().noneMatch(entry::covers))
-                .as("faults that the sweep \"%s\" no longer finds: remove them from %s", name, FILE)
-                .isEmpty();
+        return report.violations();
     }
 
     private static List<Entry> entriesOf(String sweep) {
