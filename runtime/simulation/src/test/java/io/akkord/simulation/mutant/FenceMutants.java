@@ -36,12 +36,7 @@ final class FenceMutants {
                         LocalWorkerFrame.class,
                         LocalWorkerFrame::workerId,
                         LocalWorkerFrame::epoch),
-                open(
-                        "old-incarnation-at-peer",
-                        "frames of earlier incarnations are taken",
-                        LocalPeerFrame.class,
-                        LocalPeerFrame::fromWorkerId,
-                        frame -> frame.fromIncarnation() + frame.toIncarnation()),
+                new Mutant("old-incarnation-at-peer", "frames for earlier incarnations are taken", AnyIncarnation::new),
                 new Mutant("stale-attempt", "completions count whatever their attempt", StaleAttempt::new),
                 new Mutant("skipped-lease", "leases never end", () -> new Seams() {
                     @Override
@@ -77,7 +72,15 @@ final class FenceMutants {
         });
     }
 
-    private static final class StaleAttempt extends Seams {
+    private static final class AnyIncarnation extends Seams {
+private final Map<String, Long> latest = new HashMap<>();
+
+@Override public Roster published(Roster roster) { roster.workers().forEach(worker -> latest.put(worker.workerId(), worker.incarnation())); return roster; }
+
+@Override @SuppressWarnings("unchecked") public <F> F arrives(String receiver, F original) {
+return original instanceof LocalPeerFrame frame ? (F) new LocalPeerFrame(frame.fromWorkerId(), frame.fromIncarnation(), latest.merge(receiver, frame.toIncarnation(), Math::max), frame.replyTo(), frame.number(), frame.payload(), frame.acknowledged()) : original; } }
+
+private static final class StaleAttempt extends Seams {
         private final Map<Integer, Integer> latest = new HashMap<>();
 
         @Override
