@@ -26,9 +26,10 @@ class SoakTest {
     private static final int MOST_SEEDS = 5000;
 
     /** The first seed in which a call is suspended, which is the rarest event. */
-private static final long SUSPENDS_A_CALL = 504;
+    private static final long SUSPENDS_A_CALL = 504;
 
-@Test void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
+    @Test
+    void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
         Soak soak = new Soak(FaultSet.ALL);
         Set<Class<?>> happened = new HashSet<>();
         int blamed = 0;
@@ -44,8 +45,10 @@ private static final long SUSPENDS_A_CALL = 504;
                         : 0;
             }
         }
-        Soak.Schedule rare = soak.run(SUSPENDS_A_CALL); assertThat(rare.violation()).as(soak.commandFor(SUSPENDS_A_CALL)).isEmpty(); rare.events().forEach(event -> happened.add(event.getClass()));
-assertThat(blamed).as("bodies that ran when their worker was lost").isPositive();
+        Soak.Schedule rare = soak.run(SUSPENDS_A_CALL);
+        assertThat(rare.violation()).as(soak.commandFor(SUSPENDS_A_CALL)).isEmpty();
+        rare.events().forEach(event -> happened.add(event.getClass()));
+        assertThat(blamed).as("bodies that ran when their worker was lost").isPositive();
         assertThat(copied).as("copies of stragglers").isPositive();
         assertThat(happened)
                 .as("facts that some seed led to; if one is missing the simulation is too tame")

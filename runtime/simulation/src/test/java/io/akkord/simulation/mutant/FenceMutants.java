@@ -73,14 +73,31 @@ final class FenceMutants {
     }
 
     private static final class AnyIncarnation extends Seams {
-private final Map<String, Long> latest = new HashMap<>();
+        private final Map<String, Long> latest = new HashMap<>();
 
-@Override public Roster published(Roster roster) { roster.workers().forEach(worker -> latest.put(worker.workerId(), worker.incarnation())); return roster; }
+        @Override
+        public Roster published(Roster roster) {
+            roster.workers().forEach(worker -> latest.put(worker.workerId(), worker.incarnation()));
+            return roster;
+        }
 
-@Override @SuppressWarnings("unchecked") public <F> F arrives(String receiver, F original) {
-return original instanceof LocalPeerFrame frame ? (F) new LocalPeerFrame(frame.fromWorkerId(), frame.fromIncarnation(), latest.merge(receiver, frame.toIncarnation(), Math::max), frame.replyTo(), frame.number(), frame.payload(), frame.acknowledged()) : original; } }
+        @Override
+        @SuppressWarnings("unchecked")
+        public <F> F arrives(String receiver, F original) {
+            return original instanceof LocalPeerFrame frame
+                    ? (F) new LocalPeerFrame(
+                            frame.fromWorkerId(),
+                            frame.fromIncarnation(),
+                            latest.merge(receiver, frame.toIncarnation(), Math::max),
+                            frame.replyTo(),
+                            frame.number(),
+                            frame.payload(),
+                            frame.acknowledged())
+                    : original;
+        }
+    }
 
-private static final class StaleAttempt extends Seams {
+    private static final class StaleAttempt extends Seams {
         private final Map<Integer, Integer> latest = new HashMap<>();
 
         @Override
