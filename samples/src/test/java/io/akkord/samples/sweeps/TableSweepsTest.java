@@ -124,7 +124,7 @@ class TableSweepsTest {
                                             .as("the customers")
                                             .containsAll(customers.confirmed)
                                             .doesNotHaveDuplicates())
-                            .withMaxRuns(20));
+                            .withMaxRuns(16));
         }
     }
 

@@ -107,7 +107,10 @@ public final class Sweeper {
                 .map(point -> point.when().replaceAll("\\d+", ""))
                 .toList();
         List<SweepCase.Injection> varied = inTurns(shuffled, each -> kinds.get(each.point() - 1));
-        return Stream.concat(betweenVisibleWrites(varied, points).limit(count * 2L / 3), varied.stream())
+        Stream<SweepCase.Injection> likeliest = Stream.concat(
+                atVisibleWrites(Set.of(Disturbance.READER, Disturbance.DEPLOY), varied, points),
+                atVisibleWrites(Set.of(Disturbance.SECOND_RUN), varied, points).limit(count / 3));
+        return Stream.concat(likeliest.limit(count * 2L / 3), varied.stream())
                 .distinct()
                 .limit(count)
                 .sorted(Comparator.comparingInt(SweepCase.Injection::point))
@@ -115,14 +118,14 @@ public final class Sweeper {
     }
 
     /**
-     * Returns the readers and deploys at the program's own writes, since these can meet a change that is half done. The
+     * Returns the injections at the program's own writes, where other code can meet a change that is half done. The
      * ways of writing take turns, so that a few renames are not crowded out by many new files.
      */
-    private static Stream<SweepCase.Injection> betweenVisibleWrites(List<SweepCase.Injection> all, List<Point> points) {
+    private static Stream<SweepCase.Injection> atVisibleWrites(
+            Set<Disturbance> wanted, List<SweepCase.Injection> all, List<Point> points) {
         return inTurns(
                 all.stream()
-                        .filter(each ->
-                                each.disturbance() == Disturbance.READER || each.disturbance() == Disturbance.DEPLOY)
+                        .filter(each -> wanted.contains(each.disturbance()))
                         .filter(each -> points.get(each.point() - 1).isVisibleWrite())
                         .toList(),
                 each -> points.get(each.point() - 1).kindOfAccess())
