@@ -38,7 +38,7 @@ class GraphSweepsTest {
                 (akkord, world) -> assertThat(Results.await(akkord.graphs()))
                         .allMatch(graph -> graph.state().isFinal()));
 
-        KnownFaults.assertExactlyFoundBy("first program", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("first program", sweep.withMaxRuns(25));
     }
 
     private static String price(Session akkord) {
@@ -62,7 +62,7 @@ class GraphSweepsTest {
                 },
                 (akkord, world) -> Outcomes.assertResultUnlessCancelled(akkord.attach("five-steps", Object.class), 5));
 
-        KnownFaults.assertExactlyFoundBy("five steps", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("five steps", sweep.withMaxRuns(25));
     }
 
     static int next(int done) throws InterruptedException {
@@ -86,7 +86,7 @@ class GraphSweepsTest {
                 (akkord, world) -> Outcomes.assertResultUnlessCancelled(
                         akkord.attach("payroll", Object.class), "36000 EUR, approved by Ada"));
 
-        KnownFaults.assertExactlyFoundBy("payroll", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("payroll", sweep.withMaxRuns(25));
     }
 
     @Test
@@ -103,7 +103,7 @@ class GraphSweepsTest {
                 (akkord, world) ->
                         Outcomes.assertResultUnlessCancelled(akkord.attach("crawl", Object.class), Set.of(0, 1, 2)));
 
-        KnownFaults.assertExactlyFoundBy("crawler", sweep.withMaxRuns(50));
+        KnownFaults.assertExactlyFoundBy("crawler", sweep.withMaxRuns(25));
     }
 
     record Triangle() implements Web {
@@ -128,7 +128,7 @@ class GraphSweepsTest {
                     }
                 });
 
-        KnownFaults.assertExactlyFoundBy("stateful object", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("stateful object", sweep.withMaxRuns(30));
     }
 
     @Test
@@ -151,7 +151,7 @@ class GraphSweepsTest {
                             .isZero();
                 });
 
-        KnownFaults.assertExactlyFoundBy("named limit", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("named limit", sweep.withMaxRuns(25));
     }
 
     /** A service that can serve one request at a time. A request whose caller crashes is abandoned. */

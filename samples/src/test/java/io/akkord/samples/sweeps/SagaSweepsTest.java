@@ -24,7 +24,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sweeps the sagas of the manual and the samples. Every booking that has happened must be kept or released. */
+/**
+ * Sweeps the sagas of the manual and the samples. Every booking that has happened must be kept or released. Where a known fault shows
+ * at only one point, the sweep has enough runs for every single disturbance.
+ */
 class SagaSweepsTest {
     private static final Duration THINKING_TIME = Duration.ofSeconds(5);
 
@@ -35,7 +38,7 @@ class SagaSweepsTest {
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 2_500))),
                 (akkord, services) -> assertOrder(akkord, services, "reserve, charge, ship", "shipped"));
 
-        KnownFaults.assertExactlyFoundBy("paid order", sweep.withMaxRuns(100));
+        KnownFaults.assertExactlyFoundBy("paid order", sweep.withMaxRuns(175));
     }
 
     @Test
@@ -45,7 +48,7 @@ class SagaSweepsTest {
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 99_000))),
                 (akkord, services) -> assertOrder(akkord, services, "reserve, release", "not paid: card declined"));
 
-        KnownFaults.assertExactlyFoundBy("declined order", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("declined order", sweep.withMaxRuns(150));
     }
 
     @Test
@@ -55,7 +58,7 @@ class SagaSweepsTest {
                 (akkord, services) -> place(akkord, Task.call(() -> springOrder(services))),
                 (akkord, services) -> assertOrder(akkord, services, "reserve, charge", "paid"));
 
-        KnownFaults.assertExactlyFoundBy("Spring order", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("Spring order", sweep.withMaxRuns(120));
     }
 
     private static void place(TestSession akkord, Task<String> workflow) {
@@ -134,7 +137,7 @@ class SagaSweepsTest {
                 (akkord, services) -> akkord.compute("trip", chain(services)),
                 (akkord, services) -> services.assertHistoryIsOneOf("", "book car, release car"));
 
-        KnownFaults.assertExactlyFoundBy("chain", sweep.withMaxRuns(50));
+        KnownFaults.assertExactlyFoundBy("chain", sweep.withMaxRuns(35));
     }
 
     private static Task<String> chain(Services services) {
@@ -161,7 +164,7 @@ class SagaSweepsTest {
                             "", "book flight, release flight", "book flight, book car, release car, release flight");
                 });
 
-        KnownFaults.assertExactlyFoundBy("stack", sweep.withMaxRuns(100));
+        KnownFaults.assertExactlyFoundBy("stack", sweep.withMaxRuns(230));
     }
 
     static List<String> bookTrip(Services services) {
@@ -189,7 +192,7 @@ class SagaSweepsTest {
                         "trip", Task.call(() -> bookBoth(services)).impure()),
                 (akkord, services) -> services.assertHistoryIsOneOf("", "release car", "book car, release car"));
 
-        KnownFaults.assertExactlyFoundBy("parallel bookings", sweep.withMaxRuns(80));
+        KnownFaults.assertExactlyFoundBy("parallel bookings", sweep.withMaxRuns(165));
     }
 
     /** Without a disturbance, the car is booked before the hotel refuses. */
@@ -223,7 +226,7 @@ class SagaSweepsTest {
                                 .recover(WaitTimeoutException.class, late -> services.step("refund"))),
                 (akkord, services) -> services.assertHistoryIsOneOf("", "charge", "refund", "charge, refund"));
 
-        KnownFaults.assertExactlyFoundBy("timed charge", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("timed charge", sweep.withMaxRuns(75));
     }
 
     @Test

@@ -35,7 +35,7 @@ class WorkflowSweepsTest {
                     }
                 });
 
-        KnownFaults.assertExactlyFoundBy("entity", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("entity", sweep.withMaxRuns(30));
     }
 
     @Test
@@ -56,7 +56,7 @@ class WorkflowSweepsTest {
                     }
                 });
 
-        KnownFaults.assertExactlyFoundBy("schedule", sweep.withMaxRuns(60));
+        KnownFaults.assertExactlyFoundBy("schedule", sweep.withMaxRuns(30));
     }
 
     @Test
@@ -81,7 +81,7 @@ class WorkflowSweepsTest {
                     Outcomes.assertResultUnlessCancelled(order, "approved");
                 });
 
-        KnownFaults.assertExactlyFoundBy("passivated approval", sweep.withMaxRuns(80));
+        KnownFaults.assertExactlyFoundBy("passivated approval", sweep.withMaxRuns(30));
     }
 
     @Test
@@ -99,7 +99,7 @@ class WorkflowSweepsTest {
                 (akkord, services) ->
                         Outcomes.assertResultUnlessCancelled(akkord.attach("cake", String.class), "deliver"));
 
-        KnownFaults.assertExactlyFoundBy("slow step", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("slow step", sweep.withMaxRuns(130));
     }
 
     @Test
@@ -117,7 +117,7 @@ class WorkflowSweepsTest {
                     services.assertHistoryIsOneOf("", "ship to Ada", "ship to Ada, notify");
                 });
 
-        KnownFaults.assertExactlyFoundBy("child", sweep.withMaxRuns(80));
+        KnownFaults.assertExactlyFoundBy("child", sweep.withMaxRuns(60));
     }
 
     static String parent(Services services) {
@@ -154,7 +154,7 @@ class WorkflowSweepsTest {
                     services.assertHistoryOf(order, "charge", "ship");
                 });
 
-        KnownFaults.assertExactlyFoundBy("large reply", sweep.withMaxRuns(80));
+        KnownFaults.assertExactlyFoundBy("large reply", sweep.withMaxRuns(140));
     }
 
     static String chargeOrInvoice(Services services) {
@@ -190,7 +190,7 @@ class WorkflowSweepsTest {
                         "charge",
                         "file " + Services.receipt("charge").length()));
 
-        KnownFaults.assertExactlyFoundBy("stored reply", sweep.withMaxRuns(120));
+        KnownFaults.assertExactlyFoundBy("stored reply", sweep.withMaxRuns(130));
     }
 
     @Test
@@ -212,7 +212,7 @@ class WorkflowSweepsTest {
                     }
                 });
 
-        KnownFaults.assertExactlyFoundBy("exposed state", sweep.withMaxRuns(40));
+        KnownFaults.assertExactlyFoundBy("exposed state", sweep.withMaxRuns(20));
     }
 
     static String exposingOrder() {

@@ -42,7 +42,7 @@ final class Wording {
         OperationSpec operation = graph.operation(task);
         return switch (operation.kind()) {
             case FIRST, WITHIN, GATHER -> "Task." + name;
-            case AWAIT -> "the awaited " + name;
+            case AWAIT -> name.equals("shared") ? "another graph's result" : "the awaited " + name;
             case CALL -> operation.belongsToLibrary() ? name : name + arguments(graph, task);
             default -> name;
         };
