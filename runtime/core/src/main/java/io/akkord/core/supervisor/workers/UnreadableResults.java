@@ -8,12 +8,10 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -51,12 +49,6 @@ public final class UnreadableResults {
     private final TaskReports reports;
     private final Map<Read, BackOff> reads = new LinkedHashMap<>();
 
-    /** The pure results that were computed again after these reads had failed. */
-    private final Set<Read> recomputed = new HashSet<>();
-
-    /** The reads of such results that have failed once more. */
-    private final Map<Read, BackOff> postponed = new LinkedHashMap<>();
-
     public UnreadableResults(GraphView state, Recorder recorder, TaskReports reports) {
         this.state = state;
         this.tasks = state.tasks();
@@ -67,47 +59,12 @@ public final class UnreadableResults {
     /** Takes a failed read from the checkpoint store, and returns whether the worker has to wait for that value. */
     boolean waitsFor(int task, int worker) {
         WorkerSession reader = recorder.sessions().get(worker);
-        if (reader == null) {
+        if (reader == null || !isOnlyInStore(task, worker)) {
             return false;
-        }
-        if (!isOnlyInStore(task, worker)) {
-            return postpones(new Read(task, reader));
         }
         BackOff backOff = reads.computeIfAbsent(new Read(task, reader), isNew -> new BackOff());
         if (backOff.phase == Phase.ASKED) {
             backOff.phase = Phase.FAILED;
-        }
-        return true;
-    }
-
-    /**
-     * A pure result is computed again at once. If its reader still fails, that worker probably lacks the store, so it pauses before
-     * its next read. Otherwise another worker would compute and record the result again and again at full speed.
-     */
-    private boolean postpones(Read read) {
-        int task = read.task();
-        if (state.graph().options(task).impure()
-                || tasks.has(task, TaskTable.DISPATCHED)
-                || tasks.place(task) != TaskTable.PLACE_CHECKPOINT
-                || recomputed.add(read)) {
-            return false;
-        }
-        postponed.putIfAbsent(read, new BackOff());
-        return true;
-    }
-
-    /** Returns whether the pause is over. */
-    private boolean resume(Read read, BackOff backOff, long nowNanos, SourceUpdates moves) {
-        if (backOff.phase == Phase.FAILED) {
-            backOff.phase = Phase.PAUSING;
-            backOff.sinceNanos = nowNanos;
-        }
-        if (nowNanos - backOff.sinceNanos < LONGEST_PAUSE_NANOS) {
-            return false;
-        }
-        recomputed.remove(read);
-        if (recorder.sessions().get(read.reader().worker) == read.reader()) {
-            moves.add(read.reader().worker, read.task());
         }
         return true;
     }
@@ -123,10 +80,9 @@ public final class UnreadableResults {
 
     /** Asks for the reads that are due, and forgets those that are over. */
     public void advance(long nowNanos) {
-        if (!reads.isEmpty() || !postponed.isEmpty()) {
+        if (!reads.isEmpty()) {
             SourceUpdates moves = new SourceUpdates(state);
             reads.entrySet().removeIf(entry -> !advance(entry.getKey(), entry.getValue(), nowNanos, moves));
-            postponed.entrySet().removeIf(entry -> resume(entry.getKey(), entry.getValue(), nowNanos, moves));
             moves.send(recorder);
         }
     }

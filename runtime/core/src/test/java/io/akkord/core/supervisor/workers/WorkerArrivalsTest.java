@@ -14,7 +14,6 @@ import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.TaskResult;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -291,38 +290,12 @@ class WorkerArrivalsTest {
         bench.leave("a");
         bench.join("b");
         assertThat(bench.dispatched("b")).containsExactly(1);
-        failToRead("b", 0);
+        bench.scheduler.received(
+                bench.number("b"),
+                new ToSupervisor.InputsUnavailable(new int[] {0}, new int[] {ToWorker.FROM_CHECKPOINT}));
+        bench.decide();
         assertThat(bench.dispatched("b")).containsExactly(0);
         assertThat(bench.moved("b")).containsExactly("0 from " + bench.number("b"));
-    }
-
-    @Test
-    void aWorkerThatCannotReadARecomputedCheckpointPausesBeforeItIsComputedOnceMore() {
-        bench.submit(NONE, new int[] {0});
-        bench.join("a");
-        bench.complete("a", CHECKPOINT, 0);
-        bench.leave("a");
-        bench.join("b");
-        failToRead("b", 0);
-        bench.complete("b", CHECKPOINT, 0);
-        int events = bench.journal.size();
-
-        failToRead("b", 0);
-        assertThat(bench.journal).hasSize(events);
-        assertThat(bench.moved("b")).isEmpty();
-
-        bench.now += Duration.ofSeconds(4).toNanos();
-        bench.decide();
-        assertThat(bench.moved("b")).hasSize(1);
-        failToRead("b", 0);
-        assertThat(bench.events(GraphEvent.ResultsMissing.class)).hasSize(2);
-    }
-
-    private void failToRead(String worker, int task) {
-        bench.scheduler.received(
-                bench.number(worker),
-                new ToSupervisor.InputsUnavailable(new int[] {task}, new int[] {ToWorker.FROM_CHECKPOINT}));
-        bench.decide();
     }
 
     @Test
@@ -332,7 +305,10 @@ class WorkerArrivalsTest {
         bench.complete("a", CHECKPOINT, 0);
         bench.leave("a");
         bench.join("b");
-        failToRead("b", 0);
+        bench.scheduler.received(
+                bench.number("b"),
+                new ToSupervisor.InputsUnavailable(new int[] {0}, new int[] {ToWorker.FROM_CHECKPOINT}));
+        bench.decide();
         assertThat(bench.events(GraphEvent.ResultsMissing.class)).isEmpty();
         assertThat(bench.events(GraphEvent.TaskFailed.class)).isEmpty();
 
