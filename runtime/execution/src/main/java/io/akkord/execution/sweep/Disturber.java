@@ -23,6 +23,9 @@ final class Disturber {
     static final Set<String> OWN_STORES = Set.of(InlineCluster.JOURNAL, "the checkpoint store");
 
     /** @param node is empty if all nodes are affected */
+    /** The wall clock stands still while the cluster keeps repeating a task, so the monotonic clock also ends a disturbance. */
+    private static final Duration LONGEST_WHILE_BUSY = Duration.ofMinutes(5);
+
     private record Outage(String resource, String node) {}
 
     private final InlineCluster cluster;
@@ -134,13 +137,17 @@ final class Disturber {
 
     private void after(Duration time, String text, Runnable end) {
         pending++;
-        operator.at(operator.wallMillis() + time.toMillis(), () -> {
-            story.add(text);
-            end.run();
-            pending--;
-
-            onEnd.run();
-        });
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        Runnable once = () -> {
+            if (!hasEnded.getAndSet(true)) {
+                story.add(text);
+                end.run();
+                pending--;
+                onEnd.run();
+            }
+        };
+        operator.at(operator.wallMillis() + time.toMillis(), once);
+        operator.after(LONGEST_WHILE_BUSY, once);
     }
 
     /** Virtual time passes only when nothing can run, so the shortest sleep lets all others go as far as they can. */
