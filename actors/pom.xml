@@ -103,7 +103,6 @@
                 <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
                 <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
                 <exclude>io/akkord/actors/membership/Lea*</exclude>
-                <exclude>io/akkord/actors/membership/*Register*</exclude>
                 <exclude>io/akkord/actors/admin/**</exclude>
                 <exclude>io/akkord/actors/measure/**</exclude>
                 <exclude>io/akkord/actors/entity/**</exclude>

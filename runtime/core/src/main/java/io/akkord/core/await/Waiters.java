@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Waiters {
 
-    /** The graph, in a supervisor or an inline session. What changes the table does so before it returns. */
+    /** The graph's supervisor. What changes the table does so before it returns. */
     public interface Host {
 
         /** Whether the task has not been cancelled or otherwise ended. */

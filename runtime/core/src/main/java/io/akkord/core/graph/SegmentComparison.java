@@ -30,12 +30,8 @@ public final class SegmentComparison {
      * What the second is told that comes under the name of the first: the first difference; empty if there is none.
      *
      * @param graph that has {@code known}
+     * @param values compares values whose classes may have changed in between
      */
-    public static Optional<String> refusal(CompiledGraph graph, GraphSegment known, GraphSegment given) {
-        return refusal(graph, known, given, ValueComparison.BY_BYTES);
-    }
-
-    /** As above, where the classes of values may have changed in between. */
     public static Optional<String> refusal(
             CompiledGraph graph, GraphSegment known, GraphSegment given, ValueComparison values) {
         return new SegmentComparison(graph, known, given, values)

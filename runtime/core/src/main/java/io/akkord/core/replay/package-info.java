@@ -1,5 +1,5 @@
 /**
- * The rules and tables that keep a body from doing anything twice when it runs again. Supervisors and inline sessions share them.
+ * The rules and tables that keep a body from doing anything twice when it runs again.
  * Each instance belongs to one thread at a time.
  */
 @NullMarked

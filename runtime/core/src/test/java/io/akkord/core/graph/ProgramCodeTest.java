@@ -51,7 +51,7 @@ class ProgramCodeTest {
     void aGraphThatWasStoredWithoutItsProgramIsTheSameWithIt() {
         CompiledGraph graph = new CompiledGraph();
         graph.append(PLAIN);
-        assertThat(SegmentComparison.refusal(graph, PLAIN, PLAIN.withProgram(PROGRAM)))
+        assertThat(SegmentComparison.refusal(graph, PLAIN, PLAIN.withProgram(PROGRAM), ValueComparison.BY_BYTES))
                 .isEmpty();
     }
 

@@ -33,7 +33,7 @@ class SegmentComparisonTest {
 
     private static Optional<String> refusal(GraphSegment given) {
         GraphSegment known = segment(KNOWN);
-        return SegmentComparison.refusal(CompiledGraph.of(known), known, given);
+        return SegmentComparison.refusal(CompiledGraph.of(known), known, given, ValueComparison.BY_BYTES);
     }
 
     @Test

@@ -52,12 +52,7 @@ public final class CallHistory {
 
     private void keep(EarlierCall call) {
         calls.add(call);
-        wasMade(call.id());
-    }
-
-    /** Notes that a call was made. That alone does not let a replay match it. */
-    public void wasMade(CallId call) {
-        lastNumberOfAttempt.merge(call.attempt(), call.nth(), Math::max);
+        lastNumberOfAttempt.merge(call.id().attempt(), call.id().nth(), Math::max);
     }
 
     /** Whether the attempt that made a call has made another one after it. */

@@ -214,8 +214,7 @@ public final class WorkflowRules {
     }
 
     private OptionalInt valueOf(String output) {
-        return tasks.vertices().find(output, task -> false) instanceof NamedTask.Known known
-                        && journal.isRecorded(known.task())
+        return tasks.vertices().find(output) instanceof NamedTask.Known known && journal.isRecorded(known.task())
                 ? OptionalInt.of(known.task())
                 : OptionalInt.empty();
     }

@@ -11,7 +11,6 @@ import io.akkord.core.message.Completions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -257,24 +256,20 @@ public final class GrowingGraph implements Vertices {
         return of;
     }
 
-    /**
-     * Looks up an output's name, a key, or the number that a client gave.
-     *
-     * @param fails whether a task will never have a result
-     */
-    public NamedTask find(String name, IntPredicate fails) {
+    /** Looks up an output's name, a key, or the number that a client gave. */
+    public NamedTask find(String name) {
         SenderNumbers numbers = client;
         if (numbers != null && TaskNames.isByNumber(name)) {
             int number = TaskNames.number(name);
             return number < 0 || number >= numbers.taskCount()
                     ? new NamedTask.Unknown()
-                    : numbering.found(numbers.task(number), fails);
+                    : numbering.found(numbers.task(number));
         }
         int task = graph.findNamed(name);
         if (task >= 0) {
-            return numbering.found(task, fails);
+            return numbering.found(task);
         }
-        return numbering.isLate(name) ? numbering.found(numbering.lateNamed(name), fails) : new NamedTask.Unknown();
+        return numbering.isLate(name) ? numbering.found(numbering.lateNamed(name)) : new NamedTask.Unknown();
     }
 
     @Override

@@ -1,8 +1,5 @@
 package io.akkord.core.graph.growth;
 
-import java.util.OptionalInt;
-import java.util.function.Supplier;
-
 /** What a name stands for in a graph. */
 public sealed interface NamedTask {
 
@@ -14,13 +11,7 @@ public sealed interface NamedTask {
      *
      * @param vertex the task that is to return it, or the late task itself: see {@link LateTasks}
      */
-    record Late(int vertex, Supplier<OptionalInt> search) implements NamedTask {
-
-        /** A growing task that it waits for in vain. Takes time in proportion to all that it waits for. */
-        public OptionalInt failed() {
-            return search.get();
-        }
-    }
+    record Late(int vertex) implements NamedTask {}
 
     /** The graph has no such task. */
     record Unknown() implements NamedTask {}

@@ -8,13 +8,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -256,39 +252,11 @@ final class Numbering {
         return ValueSource.late(Objects.requireNonNull(lateNames.get(name)));
     }
 
-    NamedTask found(long source, IntPredicate fails) {
+    NamedTask found(long source) {
         long value = follow(source);
         return ValueSource.isKnown(value)
                 ? new NamedTask.Known((int) value)
-                : new NamedTask.Late(LateTasks.vertex(value), () -> firstFailed(value, fails));
-    }
-
-    /** Looks through what is missing for a growing task, or an input of a choice, that failed. */
-    private OptionalInt firstFailed(long missing, IntPredicate fails) {
-        Deque<Long> open = new ArrayDeque<>(List.of(missing));
-        Set<Long> seen = new HashSet<>();
-        while (!open.isEmpty()) {
-            long source = follow(open.remove());
-            if (ValueSource.isKnown(source) || !seen.add(source)) {
-                continue;
-            }
-            int number = ValueSource.number(source);
-            if (!ValueSource.isLate(source)) {
-                if (fails.test(number)) {
-                    return OptionalInt.of(number);
-                }
-            } else {
-                LateTask task = Objects.requireNonNull(late.get(number));
-                for (long input : task.inputs) {
-                    long value = follow(input);
-                    if (task.choice != null && ValueSource.isKnown(value) && fails.test((int) value)) {
-                        return OptionalInt.of((int) value);
-                    }
-                    open.add(input);
-                }
-            }
-        }
-        return OptionalInt.empty();
+                : new NamedTask.Late(LateTasks.vertex(value));
     }
 
     LateTasks lateTasks() {

@@ -136,7 +136,7 @@ final class GraphTruth implements GraphView {
 
     @Override
     public NamedTask find(String name) {
-        return growth.find(name, task -> tasks.has(task, TaskTable.FAILED | TaskTable.BARRED));
+        return growth.find(name);
     }
 
     @Override
