@@ -78,7 +78,8 @@ public final class Sweep<W> {
      * Creates a sweep with two workers, the seed 1 and at most 1,000 runs.
      *
      * @param world creates a fresh fake for each run. The fake survives crashes, and is closed after the run if it is {@link
-     *     AutoCloseable}. It is {@linkplain TestSession#withInstance registered}, so its methods can be operations.
+     *     AutoCloseable}. It is {@linkplain TestSession#withInstance registered} with the mutable objects in its fields, so
+     *     tasks can capture them and call their methods.
      * @param program starts again from its first line after a crash of everything, so it should name its graphs
      * @param check runs undisturbed after the program and its graphs have ended, and throws if the world is in a wrong state
      */

@@ -5,6 +5,7 @@ import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.loop.LoopProcess;
 import io.akkord.execution.sweep.Subject;
+import io.akkord.execution.sweep.WorldParts;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -14,6 +15,7 @@ final class SweptWorld<W> implements Subject {
     private final Map<Part, Sweep.Program<W>> parts;
     private final NamedInstances instances;
     private final W world;
+    private final Map<String, Object> registered;
 
     SweptWorld(Callable<W> worlds, Map<Part, Sweep.Program<W>> parts, NamedInstances instances) {
         this.instances = instances;
@@ -23,6 +25,7 @@ final class SweptWorld<W> implements Subject {
         } catch (Exception e) {
             throw new AkkordException("the world cannot be created: " + e, e);
         }
+        this.registered = WorldParts.of(world);
         forgetInstances();
     }
 
@@ -38,7 +41,7 @@ final class SweptWorld<W> implements Subject {
     @Override
     public void forgetInstances() {
         instances.clear();
-        instances.add("world", world);
+        registered.forEach(instances::add);
     }
 
     @Override

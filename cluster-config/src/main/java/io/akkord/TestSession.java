@@ -132,7 +132,7 @@ public final class TestSession extends InlineSession {
      * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
     public TestSession withInstance(String name, Object instance) {
-        if (isOwner || !name.equals(instances.nameOf(instance))) {
+        if (isOwner || instances.nameOf(instance) == null) {
             instances.add(name, instance);
         }
         return this;

@@ -71,6 +71,7 @@ class SweepTest {
         SweepReport report = CAREFUL.withMaxRuns(40).verify();
 
         assertThat(report.runs()).isEqualTo(40);
+        assertThat(report.excused()).isBetween(1, 20);
         assertThat(CAREFUL.withMaxRuns(40).run()).isEqualTo(report);
         assertThat(CAREFUL.withMaxRuns(40).withSeed(2).verify().trace()).isNotEqualTo(report.trace());
     }
@@ -181,5 +182,51 @@ class SweepTest {
     @Test
     void aReplayLineIsChecked() {
         assertThatThrownBy(() -> CAREFUL.only("seed 1, EARTHQUAKE at 3")).hasMessageContaining("does not name a run");
+    }
+
+    @Test
+    void aProgramWithoutPointsAndAGraphThatStaysAreViolations() {
+        assertThatThrownBy(Sweep.of(Bank::new, NOTHING, NOTHING)::verify).hasMessageContaining("has no points");
+        assertThatThrownBy(Sweep.of(
+                        Bank::new,
+                        (session, bank) -> session.submit("order", Task.awaiting("paid", Long.class)),
+                        NOTHING)::verify)
+                .hasMessageContaining("a graph never ends");
+    }
+
+    @Test
+    void anAssertionInATaskCountsAlthoughTheProgramMayFail() {
+        Sweep<Bank> strict = Sweep.of(
+                Bank::new,
+                (session, bank) -> session.compute(
+                        "order",
+                        Task.call(() -> {
+                                    assertThat(bank.attempts)
+                                            .as("earlier attempts")
+                                            .isZero();
+                                    return bank.chargeCarelessly();
+                                })
+                                .effect()
+                                .withRetry(RetryPolicy.tries(2))),
+                NOTHING);
+
+        assertThatThrownBy(with(Disturbance.LOST_ANSWER, strict)::verify)
+                .hasMessageContainingAll("an assertion in", "earlier attempts");
+    }
+
+    @Test
+    void aTaskThatCapturesAPartOfTheWorldChangesThatPartAndNoCopy() {
+        Sweep<Bank> capturing = Sweep.of(
+                Bank::new,
+                (session, bank) -> {
+                    Set<String> charges = bank.charges;
+                    session.compute(
+                            "order",
+                            Task.call(() -> charges.add("charge " + charges.size()))
+                                    .effect());
+                },
+                AT_MOST_ONE_CHARGE);
+
+        assertThat(culprits(with(Disturbance.WORKER_CRASH, capturing).run())).containsExactly(Disturbance.WORKER_CRASH);
     }
 }

@@ -8,11 +8,12 @@ import java.util.Optional;
  *
  * @param points the number of points in the undisturbed run
  * @param runs how often the program has run, including that run
+ * @param excused the runs in which the program threw an exception that their disturbance allows, and the check passed
  * @param violations one for each run that went wrong, those with one disturbance first
  * @param trace a hash of all steps of all runs, which is the same for the same seed if the program is deterministic
  */
 @Experimental
-public record SweepReport(int points, int runs, List<Violation> violations, String trace) {
+public record SweepReport(int points, int runs, int excused, List<Violation> violations, String trace) {
     private static final int LISTED = 10;
 
     /**
@@ -57,6 +58,11 @@ public record SweepReport(int points, int runs, List<Violation> violations, Stri
     public String toString() {
         StringBuilder text =
                 new StringBuilder(violations.size() + " of " + runs + " runs went wrong (" + points + " points).");
+        if (excused > 0) {
+            text.append(" In ")
+                    .append(excused)
+                    .append(" others the program failed as it may, for example after a cancellation.");
+        }
         violations.stream().findFirst().ifPresent(first -> text.append("\n\n").append(first));
         if (violations.size() > 1) {
             text.append("\n\nOther runs that went wrong:");

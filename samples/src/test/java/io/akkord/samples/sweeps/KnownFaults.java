@@ -55,7 +55,8 @@ final class KnownFaults {
         if (!unknown.isEmpty()) {
             throw new AssertionError(
                     "The sweep \"" + name + "\" has found a fault that is not in " + FILE + ". "
-                            + new SweepReport(report.points(), report.runs(), unknown, report.trace()),
+                            + new SweepReport(
+                                    report.points(), report.runs(), report.excused(), unknown, report.trace()),
                     unknown.get(0).cause().orElse(null));
         }
         return report.violations();

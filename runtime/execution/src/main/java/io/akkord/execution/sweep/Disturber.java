@@ -22,10 +22,10 @@ final class Disturber {
     private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
     static final Set<String> OWN_STORES = Set.of(InlineCluster.JOURNAL, "the checkpoint store");
 
-    /** @param node is empty if all nodes are affected */
     /** The wall clock stands still while the cluster keeps repeating a task, so the monotonic clock also ends a disturbance. */
     private static final Duration LONGEST_WHILE_BUSY = Duration.ofMinutes(5);
 
+    /** @param node is empty if all nodes are affected */
     private record Outage(String resource, String node) {}
 
     private final InlineCluster cluster;

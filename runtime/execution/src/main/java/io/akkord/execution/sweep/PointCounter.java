@@ -122,6 +122,9 @@ final class PointCounter implements ClusterListener {
     @Override
     public void ends(Attempt attempt, @Nullable Throwable failure) {
         running().ifPresent(task -> {
+            if (failure instanceof AssertionError) {
+                promises.assertionFailed(task.name, failure);
+            }
             story.add(task.name
                     + (failure == null
                             ? " returns"

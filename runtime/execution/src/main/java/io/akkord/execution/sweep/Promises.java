@@ -50,6 +50,11 @@ final class Promises {
         }
     }
 
+    /** A retry or a handler would hide the error from the program. */
+    void assertionFailed(String task, Throwable error) {
+        broken.accept("an assertion in " + task + " has failed: " + error.getMessage());
+    }
+
     private Recorded recorded(String graph) {
         return graphs.computeIfAbsent(graph, any -> new Recorded());
     }

@@ -1,6 +1,5 @@
 package io.akkord.execution.sweep;
 
-import io.akkord.api.GraphId;
 import io.akkord.api.SweepReport;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.execution.inline.InlineCluster;
@@ -8,7 +7,6 @@ import io.akkord.execution.loop.EventLoop;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -22,13 +20,13 @@ final class SweepRun {
     /**
      * What is left of a run.
      *
-     * @param unfinished the graphs that wait for something which the program never gives them
+     * @param isExcused whether the program has failed, as it may after this disturbance
      */
     record Result(
             List<Point> points,
             int length,
             Promises promises,
-            Set<GraphId> unfinished,
+            boolean isExcused,
             Optional<SweepReport.Violation> violation) {}
 
     private final SweepCase which;
@@ -60,17 +58,22 @@ final class SweepRun {
     Result run() {
         cluster.listen(counter);
         programs.startProgram("the program");
-        Set<GraphId> mayStay = undisturbed.map(Result::unfinished).orElse(Set.of());
+
         runUntil(() -> programs.anyRunning().isEmpty()
                 && disturber.isOver()
                 && cluster.unfinished().finite().isEmpty());
         counter.stopDisturbing();
         List<Point> points = List.copyOf(counter.points());
-        Set<GraphId> unfinished = Set.copyOf(cluster.unfinished().finite());
+
         judgeExceptions();
         // A program that has failed may not have sent the signals for which its graphs wait.
-        if (undisturbed.isPresent() && programs.thrown().isEmpty() && unfinished.size() > mayStay.size()) {
+        if (programs.thrown().isEmpty() && !cluster.unfinished().finite().isEmpty()) {
             fail("a graph never ends: " + cluster.describeWaits(), null);
+        }
+        if (points.isEmpty()) {
+            fail(
+                    "the program has no points; it must compute or submit tasks with the session that the sweep gives it",
+                    null);
         }
         if (!disturber.mayChangeOutcome()) {
             undisturbed.ifPresent(first -> promises.compareTokens(first.promises()));
@@ -84,7 +87,7 @@ final class SweepRun {
                 points,
                 counter.length(),
                 promises,
-                unfinished,
+                problem == null && !programs.thrown().isEmpty(),
                 Optional.ofNullable(problem)
                         .map(text -> new SweepReport.Violation(
                                 disturber.applied(),

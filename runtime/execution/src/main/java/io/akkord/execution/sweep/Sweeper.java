@@ -35,6 +35,7 @@ public final class Sweeper {
     private final List<SweepReport.Violation> violations = new ArrayList<>();
     private final CRC32C trace = new CRC32C();
     private int runs;
+    private int excused;
 
     public Sweeper(Supplier<Subject> subjects, ClassLoader loader, InlineCodecs codecs, int workers) {
         this.loader = loader;
@@ -154,6 +155,7 @@ public final class Sweeper {
             result.points()
                     .forEach(point -> trace.update((point.node() + point.when()).getBytes(StandardCharsets.UTF_8)));
             result.violation().ifPresent(violations::add);
+            excused += result.isExcused() ? 1 : 0;
             return result;
         } catch (RuntimeException e) {
             throw new AkkordException("the sweep has stopped in the run \"" + which + "\": " + e, e);
@@ -162,6 +164,6 @@ public final class Sweeper {
 
     private SweepReport report(SweepRun.Result first) {
         return new SweepReport(
-                first.points().size(), runs, violations, HexFormat.of().toHexDigits((int) trace.getValue()));
+                first.points().size(), runs, excused, violations, HexFormat.of().toHexDigits((int) trace.getValue()));
     }
 }
