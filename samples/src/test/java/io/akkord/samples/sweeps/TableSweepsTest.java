@@ -88,8 +88,11 @@ class TableSweepsTest {
                         .withReader((session, disk) -> {
                             try {
                                 assertBothDays("the sales that a reader sees", session, disk);
-                            } catch (TableException overtaken) {
-                                assertThat(overtaken).hasMessageContaining("was changed or deleted");
+                            } catch (TableException e) {
+                                // A reader that the writer overtakes may fail, but must not get a wrong answer.
+                                if (!String.valueOf(e.getMessage()).contains("was changed or deleted")) {
+                                    throw e;
+                                }
                             }
                         })
                         .withMaxRuns(30));
