@@ -81,9 +81,19 @@ class WaitingTasksTest extends OnOneSlot {
         assertThat(node.akkord().compute(Task.call(WaitingTasksTest::impure, 20).impure()))
                 .isEqualTo(20);
         assertThat(RUNS).hasValue(21);
-        everywhere(session -> assertThatThrownBy(() ->
-                        session.compute(Task.call(WaitingTasksTest::impure, 300).impure()))
-                .hasMessageContaining("flatMap"));
+        assertThatThrownBy(() -> node.akkord()
+                        .compute(Task.call(WaitingTasksTest::impure, 300).impure()))
+                .hasMessageContaining("flatMap");
+    }
+
+    @Test
+    void inlineAHundredBodiesShareTheStackAndDeeperOnesAreReplayed() {
+        Session inline = Akkord.inline();
+        assertThat(inline.compute(Task.call(WaitingTasksTest::impure, 100).impure()))
+                .isEqualTo(100);
+        assertThat(RUNS).hasValue(101);
+        assertThat(inline.compute(Task.call(WaitingTasksTest::impure, 300).impure()))
+                .isEqualTo(300);
     }
 
     @Test

@@ -106,7 +106,7 @@ public final class GraphScheduler {
         this.truth = truth;
         this.state = truth.view();
         this.recorder = new Recorder(truth, sessions);
-        this.reports = new TaskReports(state, recorder);
+        this.reports = new TaskReports(state, recorder, settings.deploys().isCodeFinal());
         this.arrivals = new WorkerArrivals(state, sessions, recorder, reports);
         this.links = new BrokenLinks(state, sessions, recorder);
         this.unreadable = new UnreadableResults(state, recorder, reports);

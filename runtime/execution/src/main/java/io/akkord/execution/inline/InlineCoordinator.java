@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The coordinator process of an inline cluster. Like a shard region, it starts a supervisor with the first command for its graph. */
 final class InlineCoordinator {
@@ -30,8 +31,7 @@ final class InlineCoordinator {
     final InlineDirectory directory;
     final InlineCatalogue catalogue;
     final WorkerRotation rotation = new WorkerRotation();
-    final SupervisorSettings settings = SupervisorSettings.usual(
-            "coordinator", SchedulerSettings.USUAL.withDeploys(new DeployPolicy(false, ValueCodec::haveSameContent)));
+    private @Nullable SupervisorSettings settings;
     private final Map<String, InlineSupervisor> supervisors = new LinkedHashMap<>();
 
     InlineCoordinator(InlineCluster cluster) {
@@ -43,6 +43,17 @@ final class InlineCoordinator {
         catalogue.spare(cluster.handles::contains);
         cluster.unfinished.forgetTransient();
         process.awaitAlarmsOnlyIf(cluster.unfinished::hasTimer);
+    }
+
+    /** A plain session has no operator and no deploys. Its test chooses the kind of session before the first graph. */
+    SupervisorSettings settings() {
+        if (settings == null) {
+            settings = SupervisorSettings.usual(
+                    "coordinator",
+                    SchedulerSettings.USUAL.withDeploys(
+                            new DeployPolicy(false, ValueCodec::haveSameContent, !cluster.isConcurrent())));
+        }
+        return settings;
     }
 
     void tell(GatewayCommand command) {

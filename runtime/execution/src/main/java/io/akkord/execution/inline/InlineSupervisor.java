@@ -154,7 +154,7 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
 
     @Override
     public SupervisorSettings settings() {
-        return coordinator.settings;
+        return coordinator.settings();
     }
 
     @Override

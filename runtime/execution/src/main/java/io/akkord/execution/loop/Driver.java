@@ -15,7 +15,7 @@ final class Driver {
     }
 
     /** Methods that wait for each other nest on one stack up to this depth. */
-    private static final int DEEPEST = 64;
+    private static final int DEEPEST = 100;
 
     private final EventLoop loop;
     private final BooleanSupplier isDone;

@@ -1,10 +1,12 @@
 package io.akkord.core.supervisor.calls;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.CallEffects;
@@ -76,6 +78,14 @@ public final class Divergences {
         }
         String text = "the replay of task " + state.graph().key(task) + " has diverged: "
                 + CallText.divergence(state.calls(), report.instead(), skipped[0], binding.getAsInt());
+        Failure failure = Failure.of(
+                GraphRejectedException.class.getName(),
+                text
+                        + ". Take times and random numbers from Session.current(), and read other external data in separate tasks");
+        if (reports.failsWithoutOtherCode(
+                session.worker, new ToSupervisor.Failed(task, report.attempt(), 1, failure))) {
+            return;
+        }
         stopped.put(task, new Stop(skipped[0], binding.getAsInt(), report.shape(), text));
         reports.stop(task, session.worker);
         recorder.instruct(new Instruction.Warn(text));

@@ -41,6 +41,7 @@ public final class TaskReports {
     private final List<Completion> stack = new ArrayList<>();
     private final SourceUpdates moves;
     private final UnusableCode unusable;
+    private final boolean isCodeFinal;
     private @Nullable CompletionColumns open;
     private boolean someFailed;
 
@@ -49,7 +50,8 @@ public final class TaskReports {
 
     private record Attempt(int task, int attempt) {}
 
-    public TaskReports(GraphView state, Recorder recorder) {
+    public TaskReports(GraphView state, Recorder recorder, boolean isCodeFinal) {
+        this.isCodeFinal = isCodeFinal;
         this.state = state;
         this.tasks = state.tasks();
         this.recorder = recorder;
@@ -273,7 +275,7 @@ public final class TaskReports {
         if (!endsLastAttempt(worker, report)) {
             return;
         }
-        if (unusable.holdsBack(worker, report)) {
+        if (!isCodeFinal && unusable.holdsBack(worker, report)) {
             lose(report.task(), worker);
         } else {
             record(new GraphEvent.TaskFailed(
@@ -295,6 +297,15 @@ public final class TaskReports {
         }
         lose(task, worker);
         return false;
+    }
+
+    /** Fails an attempt that would have to wait for other code, if there can be none. Returns whether it has done so. */
+    public boolean failsWithoutOtherCode(int worker, ToSupervisor.Failed report) {
+        if (isCodeFinal) {
+            failed(worker, report);
+            recorder.drop(worker, new ToWorker.Cancel(new int[] {report.task()}));
+        }
+        return isCodeFinal;
     }
 
     /** Takes its attempt of a task away from a worker. The task is dispatched again unless it has another. */
