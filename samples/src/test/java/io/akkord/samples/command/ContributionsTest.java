@@ -21,6 +21,7 @@ class ContributionsTest {
                 .containsOnlyKeys(
                         "large-image",
                         "matmul",
+                        "sweep",
                         "words",
                         "tpch",
                         "large-join",
