@@ -196,8 +196,10 @@
     <!-- Three modules are built at a time, which keeps two cores busy; a second JVM would only warm up the same classes again. -->
     <forkCount>1</forkCount>
     <!-- With the default sizes, loading classes causes full collections, and compiled code is discarded and compiled again.
+         Verifying the same classes in every JVM takes a quarter of its start; UserProjectsTest and GuidesTest verify them.
          Only a JVM for Linux knows the option for huge pages. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm>
     <!-- Tags of the tests that are not in the first tier. CONTRIBUTING.md describes the tiers. -->
     <excludedGroups>system,kubernetes,release</excludedGroups>

@@ -14,8 +14,16 @@ const LAUNCHER = process.env.LAUNCHER ?? resolve("../../../../akkord");
 /** Markup, unless the pictures of the manual are made. */
 export const ODD_TEXT = process.env.SCREENSHOTS ? "reading-" : "<img src=x onerror=alert(1)></script>";
 
-const JAVA = process.env.AKKORD_JAVA_OPTS ?? "-XX:TieredStopAtLevel=1";
-const env = { ...process.env, ODD_TEXT, AKKORD_NO_BUILD: "1", AKKORD_JAVA_OPTS: JAVA };
+/** These processes spend most of their short lives loading classes. */
+const QUICK = [
+  "-XX:TieredStopAtLevel=1",
+  "-XX:+UseSerialGC",
+  "-XX:MetaspaceSize=256m",
+  "-XX:+UnlockDiagnosticVMOptions",
+  "-XX:-BytecodeVerificationRemote",
+];
+const JAVA = process.env.AKKORD_JAVA_OPTS?.split(" ") ?? QUICK;
+const env = { ...process.env, ODD_TEXT, AKKORD_NO_BUILD: "1", AKKORD_JAVA_OPTS: JAVA.join(" ") };
 const started: ChildProcess[] = [];
 
 /** Nodes and programs run in it, so that the pictures of the manual show relative paths. */
@@ -43,6 +51,7 @@ export const classes = join(directory, "classes");
 
 export async function compile(): Promise<void> {
   await promisify(execFile)("javac", [
+    ...QUICK.map((option) => `-J${option}`),
     "-proc:none",
     "-cp",
     (await akkord("classpath")).trim(),
@@ -63,7 +72,7 @@ function withoutLargeJars(classPath: string): string {
 /** The first word is its class. */
 export function program(cluster: string, ...words: string[]): Promise<unknown> {
   return akkord("classpath").then((libraries) =>
-    promisify(execFile)("java", [JAVA, "-cp", `${classes}:${withoutLargeJars(libraries)}`, ...words], {
+    promisify(execFile)("java", [...JAVA, "-cp", `${classes}:${withoutLargeJars(libraries)}`, ...words], {
       env: { ...env, AKKORD_CLUSTER: cluster || undefined },
       cwd: directory,
     }),

@@ -16,6 +16,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.Doctor;
 import io.akkord.cluster.process.FreePorts;
+import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.settings.Setting;
 import io.akkord.cluster.settings.SettingTable;
 import io.akkord.cluster.settings.WrittenSettings;
@@ -114,7 +115,10 @@ class NoSecretIsRepeatedTest {
         LocalOptions options = LocalOptions.DEFAULT
                 .withDirectory(directory)
                 .withProcesses(1)
-                .withJavaOptions("-XX:TieredStopAtLevel=1", "-Ddb.password=" + MARK + " \"#\\")
+                .withJavaOptions(JvmFlags.UNVERIFIED
+                        .with("-Ddb.password=" + MARK + " \"#\\")
+                        .flags()
+                        .toArray(String[]::new))
                 .withSetting("akka.log-config-on-start", true)
                 .withSetting("akkord.journal.postgresql.url", URLS.get(1))
                 .withSetting("akkord.journal.postgresql.password", MARK);

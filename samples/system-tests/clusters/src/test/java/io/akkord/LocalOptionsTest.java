@@ -7,6 +7,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.NodeStartException;
 import io.akkord.cluster.process.JavaCommand;
+import io.akkord.cluster.process.JvmFlags;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,9 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real worker processes, really killed. */
 class LocalOptionsTest {
 
-    private static final String[] QUICK = {
-        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx200m"
-    };
+    private static final String[] QUICK =
+            JvmFlags.UNVERIFIED.with("-Xmx200m").flags().toArray(String[]::new);
 
     @TempDir
     private Path directory;

@@ -89,10 +89,7 @@ final class RunningPod {
         environment.put("AKKORD_LOG", "info");
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xlog:disable"));
         command.addAll(List.of(environment.get("AKKORD_JAVA_OPTS").split(" ")));
-        command.addAll(JvmFlags.QUICK.flags());
-        // Twenty processes start, and each would verify the same classes.
-        command.addAll(
-                List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-PrintWarnings", "-XX:-BytecodeVerificationRemote"));
+        command.addAll(JvmFlags.UNVERIFIED.flags());
         command.addAll(List.of("-Djdk.net.hosts.file=" + hosts, "-Djava.io.tmpdir=" + files.moved("/tmp")));
         Map.of("api-ca-path", "ca.crt", "api-token-path", "token", "pod-namespace-path", "namespace")
                 .forEach((key, file) ->

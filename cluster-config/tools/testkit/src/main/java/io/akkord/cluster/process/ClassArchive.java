@@ -31,12 +31,20 @@ final class ClassArchive {
 
     private ClassArchive() {}
 
-    /** The options of {@code java} for this JVM's class path, and for the archive if there is one. */
+    /**
+     * The options of {@code java} for this JVM's class path, and for the archive if there is one. Only tests have an archive,
+     * so the classes that it lacks are not verified again in each process.
+     */
     static synchronized List<String> options() {
         if (options == null) {
             options = FOLDER.isEmpty()
                     ? List.of("-cp", String.join(File.pathSeparator, CLASS_PATH))
-                    : List.of("-XX:SharedArchiveFile=" + archive(), "-cp", jarsFirst());
+                    : List.of(
+                            "-XX:SharedArchiveFile=" + archive(),
+                            "-XX:+UnlockDiagnosticVMOptions",
+                            "-XX:-BytecodeVerificationRemote",
+                            "-cp",
+                            jarsFirst());
         }
         return options;
     }

@@ -16,6 +16,10 @@ public record JvmFlags(List<String> flags) {
     public static final JvmFlags QUICK =
             new JvmFlags(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m", "-Xmx512m"));
 
+    /** The same without bytecode verification, which saves a quarter of the start. Only tests may use it. */
+    public static final JvmFlags UNVERIFIED =
+            QUICK.with("-XX:+UnlockDiagnosticVMOptions").with("-XX:-BytecodeVerificationRemote");
+
     /** Compiles fully: for benchmarks and long work. */
     public static final JvmFlags FULL = new JvmFlags(List.of("-XX:+UseParallelGC", "-Xmx2g"));
 

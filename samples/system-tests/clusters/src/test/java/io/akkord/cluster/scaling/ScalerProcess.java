@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.process.JavaCommand;
+import io.akkord.cluster.process.JvmFlags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,8 +25,7 @@ final class ScalerProcess implements AutoCloseable {
         builder.environment()
                 .put(
                         "JDK_JAVA_OPTIONS",
-                        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m"
-                                + " -XX:+UnlockDiagnosticVMOptions -XX:-PrintWarnings -XX:-BytecodeVerificationRemote");
+                        String.join(" ", JvmFlags.UNVERIFIED.with("-Xmx256m").flags()));
         process = builder.start();
         output = process.inputReader();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
+import io.akkord.cluster.process.JvmFlags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -220,8 +221,8 @@ final class UserProject {
 
     private Process java(String path, Stream<String> words) throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = new ArrayList<>(
-                List.of(java.toString(), "-Xlog:disable", "-XX:TieredStopAtLevel=1", "-Xmx300m", "-cp", path));
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-Xlog:disable", "-cp", path));
+        command.addAll(JvmFlags.QUICK.with("-Xmx300m").flags());
         command.addAll(javaOptions);
         words.forEach(command::add);
         return new ProcessBuilder(command)

@@ -3,6 +3,7 @@ package io.akkord.cluster.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.cluster.process.JavaCommand;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.BufferedReader;
@@ -67,12 +68,7 @@ class PostgresServerTest {
 
     @Test
     void aServerWhoseProcessWasKilledEndsAndLeavesNothingBehind() throws Exception {
-        Process owner = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xlog:disable",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Owner.class.getName())
+        Process owner = JavaCommand.of(Owner.class.getName())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader lines = owner.inputReader()) {
