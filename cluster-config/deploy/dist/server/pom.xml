@@ -17,6 +17,7 @@
   <properties>
     <dist.name>akkord-server-${project.version}-${native.platform}</dist.name>
     <dist.firstJar>akkord-launcher</dist.firstJar>
+    <dist.format>tar.gz</dist.format>
   </properties>
 
   <dependencies>
@@ -43,7 +44,7 @@
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
           <formats>
-            <format>tar.gz</format>
+            <format>${dist.format}</format>
           </formats>
         </configuration>
       </plugin>

@@ -6,6 +6,7 @@ import io.akkord.stream.StreamStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,9 +15,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class StreamSoakTest {
 
+    @Test
+    void noWindowOfADayIsWrongAndFewGraphsAreKept() {
+        assertSoakPasses(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void noWindowOfADayIsWrongAndFewGraphsAreKept(long seed) {
+    @ValueSource(longs = {2, 3})
+    @Tag("release")
+    void noWindowIsWrongWithOtherSeeds(long seed) {
+        assertSoakPasses(seed);
+    }
+
+    private static void assertSoakPasses(long seed) {
         StreamSoak.Outcome outcome = StreamSoak.run(seed, 30_000, Duration.ofMinutes(8));
 
         assertThat(outcome.wrong()).isZero();

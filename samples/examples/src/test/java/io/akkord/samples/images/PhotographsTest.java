@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PhotographsTest {
@@ -33,9 +34,19 @@ class PhotographsTest {
     }
 
     @Test
-    void everyInputIsDistinct() throws IOException {
+    void theFirstInputsAreDistinct() throws IOException {
+        assertDistinct(60);
+    }
+
+    @Test
+    @Tag("release")
+    void everyInputOfTheDemoIsDistinct() throws IOException {
+        assertDistinct(1_000);
+    }
+
+    private static void assertDistinct(int inputs) throws IOException {
         Set<Long> checksums = new HashSet<>();
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < inputs; i++) {
             assertThat(checksums.add(checksum(Photographs.input(i))))
                     .as("input %d", i)
                     .isTrue();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class DeadlyTaskTest {
     }
 
     @Test
+    @Tag("release")
     void soIsOneThatCallsExit() throws Exception {
         quarantine(Task.call(Deadly::exit, 1), "System.exit");
     }
