@@ -36,6 +36,19 @@ class PagesTest {
     }
 
     @Test
+    void everyPageIsInTheNavigationOfTheSite() throws IOException {
+        Path docs = ROOT.resolve("docs");
+        String site = Files.readString(docs.resolve("site/mkdocs.yml"));
+        assertThat(Page.all(ROOT).stream()
+                        .map(Page::file)
+                        .filter(file -> file.startsWith(docs))
+                        .map(file -> docs.relativize(file).toString())
+                        .filter(name -> !name.startsWith("adr/0") && !site.contains(" " + name)))
+                .as("add these pages to docs/site/mkdocs.yml")
+                .isEmpty();
+    }
+
+    @Test
     void namesAreThoseOfTheSources() throws IOException {
         Set<String> known = inSources(WORD);
         known.addAll(OF_OTHERS);
