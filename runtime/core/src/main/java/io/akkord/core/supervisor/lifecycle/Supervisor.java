@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.lifecycle;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.core.link.TickPace;
 import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -23,7 +22,6 @@ import io.akkord.core.supervisor.requests.OperatorReports;
 import io.akkord.core.supervisor.requests.ResultReplies;
 import io.akkord.core.supervisor.requests.StaleResultCleanup;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,10 +59,7 @@ public final class Supervisor {
     private final JournalCompaction compaction;
     private final Expiry expiry;
     private final Dormancy dormancy;
-    private final TickPace pace = new TickPace();
-    private Timers.Timer tick = Timers.Timer.NONE;
-    private Timers.Timer alarm = Timers.Timer.NONE;
-    private long alarmMillis = Long.MAX_VALUE;
+    private final SupervisorTimers timers;
     private boolean isOutdated;
     private boolean hasHandedOver;
     private boolean isDecisionPostponed;
@@ -86,6 +81,7 @@ public final class Supervisor {
         this.compaction = new JournalCompaction(graph);
         this.expiry = new Expiry(graph, () -> id.isTransient() && !results.haveGivenOutputs());
         this.dormancy = new Dormancy(graph);
+        this.timers = new SupervisorTimers(graph, expiry, dormancy, this::onTick);
     }
 
     public GraphScheduler scheduler() {
@@ -99,7 +95,7 @@ public final class Supervisor {
     }
 
     public void start() {
-        tickAfter(pace.period());
+        timers.restartTick();
         if (!dormancy.begins()) {
             beginEpoch();
         }
@@ -143,7 +139,7 @@ public final class Supervisor {
         if (scheduler.interventions().handsOver() && !(command instanceof SupervisorMessage.Decide)) {
             // Nobody is told of the change before it is committed. Senders repeat their requests.
             // The ticks go on, because one of them has the change committed when a full disk has room again.
-            tickAfter(pace.period());
+            timers.restartTick();
             return Outcome.NOTHING;
         }
         if (dormancy.endsWith(command)) {
@@ -211,7 +207,7 @@ public final class Supervisor {
             isOutdated = frame.epoch() >= scheduler.epoch();
             return;
         }
-        onActivity();
+        timers.onActivity();
         links.receive(frame);
         if (frame.number() == 0) {
             // A bare acknowledgement only makes room on its link.
@@ -221,20 +217,7 @@ public final class Supervisor {
         }
     }
 
-    private void tickAfter(Duration pause) {
-        tick.cancel();
-        tick = host.timers().after(pause, this::onTick);
-    }
-
-    private void onActivity() {
-        if (pace.active() && !expiry.isEnded()) {
-            tickAfter(pace.period());
-        }
-    }
-
     private void onTick() {
-        pace.tick();
-        tickAfter(scheduler.isEnded() && !dormancy.isDormant() ? expiry.nextPause() : pace.period());
         if (dormancy.isDormant()) {
             expireIfIdle();
             return;
@@ -244,7 +227,7 @@ public final class Supervisor {
         if (!scheduler.isEnded()) {
             workers.listen();
         }
-        if (expiry.isEnded() || pace.isFullSecond()) {
+        if (timers.hasSecondPassed()) {
             eachSecond();
         }
         if (isDecisionPostponed || workers.needsDecision() || scheduler.waits().nextDueMillis() <= graph.wallMillis()) {
@@ -293,7 +276,7 @@ public final class Supervisor {
 
     private Decision nextDecision() {
         scheduler.raiseVersion(host.clusterVersion());
-        workers.beforeDecision(pace.ticks());
+        workers.beforeDecision(timers.ticks());
         Duration quiet = host.settings().retention().untilPassivation();
         if (entry.isEntered() && requests.isUnusedFor(quiet) && external.isQuietFor(quiet)) {
             scheduler.passivation().propose(quiet.toMillis());
@@ -319,7 +302,7 @@ public final class Supervisor {
         compaction.recorded(events);
         host.carriedOut(events);
         entry.usage().afterDecision();
-        setAlarm();
+        timers.setAlarm();
         boolean ends = !events.isEmpty() && scheduler.isEnded();
         if (ends) {
             onEnd(events);
@@ -339,7 +322,7 @@ public final class Supervisor {
 
     private void instruct(Decision decision) {
         if (!decision.events().isEmpty() || !decision.instructions().isEmpty()) {
-            onActivity();
+            timers.onActivity();
         }
         for (Instruction instruction : decision.instructions()) {
             if (instruction instanceof Instruction.Send send) {
@@ -357,25 +340,6 @@ public final class Supervisor {
             }
         }
         links.flush();
-    }
-
-    /** Timers, time limits and retries must not wait for the next tick. */
-    private void setAlarm() {
-        long due = dormancy.hasPassivated() || scheduler.isEnded()
-                ? Long.MAX_VALUE
-                : scheduler.waits().nextDueMillis();
-        if (due != alarmMillis) {
-            alarmMillis = due;
-            alarm.cancel();
-            alarm = due == Long.MAX_VALUE
-                    ? Timers.Timer.NONE
-                    : host.timers().at(Math.max(due, graph.wallMillis() + 1), this::onAlarm);
-        }
-    }
-
-    private void onAlarm() {
-        alarmMillis = Long.MAX_VALUE;
-        graph.requestDecision();
     }
 
     private void onEnd(List<GraphEvent> events) {
