@@ -17,7 +17,6 @@ import io.akkord.core.worker.link.SupervisorLinks;
 import io.akkord.core.worker.link.WorkerNetwork;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Connects the production links of a worker's actor system to the simulated network. */
 final class SimWorkerLinks implements WorkerNetwork {
@@ -33,13 +32,10 @@ final class SimWorkerLinks implements WorkerNetwork {
     private final World world;
     private final SimWorker worker;
     private final Address self;
-    private final Map<String, Long> epochs;
-    private @Nullable LocalSupervisorFrame newest;
 
     SimWorkerLinks(World world, SimWorker worker, Map<String, Long> epochs, LeaseTimes leases) {
         this.world = world;
         this.worker = worker;
-        this.epochs = epochs;
         this.self = new Address(worker, worker.incarnation());
         this.supervisors = new SupervisorLinks(worker.id(), epochs, leases, this, Runnable::run, this::fromSupervisor);
         this.peers = new PeerLinks(worker.id(), worker.incarnation(), this, Runnable::run, this::fromPeer);
@@ -47,26 +43,10 @@ final class SimWorkerLinks implements WorkerNetwork {
 
     void receive(WorkerCommand command) {
         if (command instanceof LocalSupervisorFrame frame) {
-            if (!isOvertakenByTheEnd(frame)) {
-                supervisors.receive(frame, world.time().now());
-            }
+            supervisors.receive(frame, world.time().now());
         } else {
             peers.receive((LocalPeerFrame) command, worker.awakeNanos());
         }
-    }
-
-    /**
-     * A worker forgets a graph when it is closed, and would take the first frame of an older link for a new graph of that
-     * name. The protocol has no defense against this, so the simulated network loses such a frame.
-     */
-    private boolean isOvertakenByTheEnd(LocalSupervisorFrame frame) {
-        if (newest != null
-                && (frame.epoch() < newest.epoch()
-                        || (frame.epoch() == newest.epoch() && frame.registration() < newest.registration()))) {
-            return !epochs.containsKey(frame.graph());
-        }
-        newest = frame;
-        return false;
     }
 
     /** Gives a bare acknowledgement the same form as the other frames. */

@@ -10,6 +10,8 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LocalSupervisorFrame;
 import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.protocol.Recipient;
+import io.akkord.core.worker.link.LinkHistory.Position;
+import io.akkord.core.worker.link.LinkHistory.Verdict;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,15 +29,11 @@ public final class SupervisorLinks {
 
     private static final int WINDOW = 8;
 
-    /** How many links are remembered, so that a late copy of a first frame does not run an ended graph's tasks again. */
-    private static final int REMEMBERED = 4096;
-
-    /** A hash stands for the supervisor, because its address may keep its whole state in memory. */
-    private record LinkId(String graph, long epoch, long registration, int supervisor) {}
+    /** Supervisors of every release acknowledge this message and do nothing else. */
+    private static final ToSupervisor PROBE = new ToSupervisor.InputsUnavailable(new int[0], new int[0]);
 
     private record Link(
-            long epoch,
-            long registration,
+            Position position,
             Recipient<GraphCommand> supervisor,
             Route<GraphCommand> route,
             LinkEnd<ToSupervisor, ToWorker> end) {}
@@ -53,7 +51,7 @@ public final class SupervisorLinks {
     private final Receiver receiver;
     private final Map<String, Link> links = new LinkedHashMap<>();
 
-    private final Set<LinkId> opened = new LinkedHashSet<>();
+    private final LinkHistory history = new LinkHistory();
     /** The graphs whose links have sent or received something since the last flush. */
     private final Set<String> active = new LinkedHashSet<>();
 
@@ -89,22 +87,46 @@ public final class SupervisorLinks {
             refuse(frame, epochs.getOrDefault(graph, 0L));
             return;
         }
-        if (link == null || isNewer(link, frame.epoch(), frame.registration())) {
-            if (frame.number() != 1 || !opensNewLink(frame)) {
-                // The first frame will be resent. A later one may belong to a graph that has ended here.
-                return;
-            }
-            link = link(frame.epoch(), frame.registration(), frame.replyTo());
-            links.put(graph, link);
-            epochs.put(graph, frame.epoch());
-            leases.linked(graph, frame.registration());
-            unclaimed.remove(graph);
+        Position position = Position.of(frame);
+        if (link == null || link.position().isBefore(position)) {
+            // The first frame will be resent. A later one may belong to a graph that has ended here.
+            link = frame.number() == 1 ? open(frame, nowNanos) : null;
         }
-        if (link.epoch() == frame.epoch() && link.registration() == frame.registration()) {
+        if (link != null && link.position().equals(position)) {
             active.add(graph);
             link.end()
                     .receive(frame.number(), frame.payload(), frame.acknowledged(), nowNanos)
-                    .forEach(message -> receiver.accept(graph, message));
+                    .forEach(message -> deliver(graph, message));
+        }
+    }
+
+    private @Nullable Link open(LocalSupervisorFrame first, long nowNanos) {
+        Verdict verdict = history.judge(first);
+        if (verdict == Verdict.IGNORE) {
+            return null;
+        }
+        Link link = link(first.epoch(), first.registration(), first.replyTo());
+        if (verdict != Verdict.OPEN) {
+            // The supervisor counts the probe as frame 1, so the link that is opened after it must begin with it too.
+            link.end().send(PROBE);
+            link.end().flush(nowNanos);
+        }
+        if (verdict == Verdict.PROBE) {
+            return null;
+        }
+        links.put(first.graph(), link);
+        epochs.put(first.graph(), first.epoch());
+        leases.linked(first.graph(), first.registration());
+        unclaimed.remove(first.graph());
+        return link;
+    }
+
+    private void deliver(String graph, ToWorker message) {
+        receiver.accept(graph, message);
+        if (message instanceof ToWorker.CloseGraph) {
+            // The receiver ignores the end of a graph that it does not have.
+            epochs.remove(graph);
+            leases.forget(graph);
         }
     }
 
@@ -114,8 +136,7 @@ public final class SupervisorLinks {
      */
     private static boolean isOfAnother(@Nullable Link link, LocalSupervisorFrame frame) {
         return link != null
-                && frame.epoch() == link.epoch()
-                && frame.registration() == link.registration()
+                && link.position().equals(Position.of(frame))
                 && !frame.replyTo().equals(link.supervisor());
     }
 
@@ -125,21 +146,6 @@ public final class SupervisorLinks {
         GraphCommand refusal = new GraphCommand.WorkerFrame(
                 workerId, obeyed, frame.registration(), GraphCommand.WorkerFrame.OBEYS_ANOTHER, false, new byte[0], 0);
         leaving.accept(() -> route.send(refusal));
-    }
-
-    private boolean opensNewLink(LocalSupervisorFrame first) {
-        if (opened.size() > REMEMBERED) {
-            opened.remove(opened.iterator().next());
-        }
-        return opened.add(new LinkId(
-                first.graph(),
-                first.epoch(),
-                first.registration(),
-                first.replyTo().hashCode()));
-    }
-
-    private static boolean isNewer(Link link, long epoch, long registration) {
-        return epoch > link.epoch() || (epoch == link.epoch() && registration > link.registration());
     }
 
     private Link link(long epoch, long registration, Recipient<GraphCommand> supervisor) {
@@ -152,7 +158,7 @@ public final class SupervisorLinks {
                 network.codecs().toWorker(),
                 (number, payload, acknowledged) ->
                         leaving.accept(() -> route.send(frame(epoch, registration, number, payload, acknowledged))));
-        return new Link(epoch, registration, supervisor, route, end);
+        return new Link(new Position(epoch, registration), supervisor, route, end);
     }
 
     private GraphCommand frame(long epoch, long registration, long number, Payload payload, long acknowledged) {
@@ -166,7 +172,7 @@ public final class SupervisorLinks {
     public void registrationEnded(long registration, long nowNanos) {
         for (String graph : epochs.keySet()) {
             Link link = links.get(graph);
-            if (link == null || link.registration() == registration) {
+            if (link == null || link.position().registration() == registration) {
                 unclaimed.putIfAbsent(graph, nowNanos);
             }
         }
@@ -213,11 +219,14 @@ public final class SupervisorLinks {
     }
 
     public void tick(long nowNanos) {
-        for (Link link : links.values()) {
+        links.forEach((graph, link) -> {
             if (link.end().tick(nowNanos)) {
                 link.route().doubt();
             }
-        }
+            if (!epochs.containsKey(graph)) {
+                history.ended(graph, link.position());
+            }
+        });
         links.keySet().removeIf(graph -> !epochs.containsKey(graph));
         unclaimed.keySet().removeIf(graph -> !epochs.containsKey(graph));
     }
