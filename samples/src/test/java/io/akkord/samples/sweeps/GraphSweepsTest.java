@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
 import io.akkord.TestSession;
+import io.akkord.api.Disturbance;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
@@ -15,8 +16,10 @@ import io.akkord.samples.crawl.Web;
 import io.akkord.samples.futures.Account;
 import io.akkord.samples.hello.Hello;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Sweeps the graphs of the first tutorials, and graphs that grow, keep state or share a limit. */
@@ -87,6 +90,41 @@ class GraphSweepsTest {
                         akkord.attach("payroll", Object.class), "36000 EUR, approved by Ada"));
 
         KnownFaults.assertExactlyFoundBy("payroll", sweep.withMaxRuns(25));
+    }
+
+    @Test
+    void aStoredResultIsNotComputedOverAndOverWhileOneWorkerLacksTheStore() {
+        Sweep.of(
+                        Archive::new,
+                        (akkord, archive) -> akkord.compute(
+                                "archive",
+                                Task.reduce(
+                                        Stream.generate(() -> Task.call(archive::length)
+                                                        .impure())
+                                                .limit(3)
+                                                .toList(),
+                                        3,
+                                        Integer::sum)),
+                        (akkord, archive) -> assertThat(archive.runs).isLessThanOrEqualTo(6))
+                .without(EnumSet.complementOf(EnumSet.of(Disturbance.NODE_OUTAGE))
+                        .toArray(Disturbance[]::new))
+                .withMaxRuns(40)
+                .verify();
+    }
+
+    static final class Archive {
+        private int runs;
+
+        int length() throws InterruptedException {
+            TestSession.sleep(Duration.ofMillis(10));
+            return Session.current().compute(Task.call(this::text)).length();
+        }
+
+        String text() throws InterruptedException {
+            runs++;
+            TestSession.sleep(Duration.ofMillis(100));
+            return "word ".repeat(10_000);
+        }
     }
 
     @Test

@@ -101,18 +101,18 @@ final class Inbox {
             recorder.instruct(new Instruction.Supply(session.worker, wanted.tasks()));
         } else {
             reports.close();
-            takeMoves(session, message, wallMillis);
+            takeMoves(session, message, nowNanos, wallMillis);
         }
     }
 
-    private void takeMoves(WorkerSession session, ToSupervisor message, long wallMillis) {
+    private void takeMoves(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
         if (message instanceof ToSupervisor.Inventory inventory) {
             if (!session.adopted) {
                 adoption.inventory(session, inventory);
                 arrivals.adopted(session);
             }
         } else if (message instanceof ToSupervisor.InputsUnavailable unavailable) {
-            adoption.unavailable(session.worker, unavailable);
+            adoption.unavailable(session.worker, unavailable, nowNanos);
         } else if (message instanceof ToSupervisor.Called called) {
             calls.called(session, called);
         } else if (message instanceof ToSupervisor.Submitted submitted) {

@@ -175,13 +175,14 @@ public final class Adoption {
      * Inputs could not be had: a holder lost them or is out of reach, a stored one cannot be read, or the reporter asked where they
      * were before they moved. It is told where they are now, if they are anywhere else than where it waits for them.
      */
-    public void unavailable(int reporter, ToSupervisor.InputsUnavailable report) {
+    public void unavailable(int reporter, ToSupervisor.InputsUnavailable report, long nowNanos) {
         reports.close();
         SourceUpdates moves = new SourceUpdates(state);
         for (int i = 0; i < report.inputs().length; i++) {
             int input = report.inputs()[i];
             int source = report.sources()[i];
-            if (!isTask(input) || (source == ToWorker.FROM_CHECKPOINT && unreadable.waitsFor(input, reporter))) {
+            if (!isTask(input)
+                    || (source == ToWorker.FROM_CHECKPOINT && unreadable.waitsFor(input, reporter, nowNanos))) {
                 continue;
             }
             boolean waits = links.isBroken(reporter, source) && tasks.worker(input) == source;
@@ -199,9 +200,7 @@ public final class Adoption {
     private boolean forget(int input, int source) {
         int[] one = {input};
         if (source == ToWorker.FROM_CHECKPOINT) {
-            if (tasks.place(input) != TaskTable.PLACE_CHECKPOINT
-                    || state.graph().options(input).impure()
-                    || tasks.has(input, TaskTable.DISPATCHED)) {
+            if (!unreadable.isPureAndStored(input)) {
                 return false;
             }
             recorder.record(new GraphEvent.ResultsMissing(source, one, new int[0]));

@@ -8,6 +8,7 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.stream.Collectors;
  * The stored values that workers cannot read and that cannot be computed again: results of impure tasks, and values that waits were
  * given. One worker's failure proves no loss, so the worker is asked to read again until it succeeds or an operator declares the value
  * lost. Only that declaration is recorded. The next supervisor learns the rest from the next failed read.
+ *
+ * <p>A pure result is waited for in the same way during its {@link RecomputationPauses}.
  */
 public final class UnreadableResults {
     private static final long FIRST_PAUSE_NANOS = 250_000_000L;
@@ -48,6 +51,7 @@ public final class UnreadableResults {
     private final Recorder recorder;
     private final TaskReports reports;
     private final Map<Read, BackOff> reads = new LinkedHashMap<>();
+    private final RecomputationPauses recomputations = new RecomputationPauses();
 
     public UnreadableResults(GraphView state, Recorder recorder, TaskReports reports) {
         this.state = state;
@@ -57,9 +61,10 @@ public final class UnreadableResults {
     }
 
     /** Takes a failed read from the checkpoint store, and returns whether the worker has to wait for that value. */
-    boolean waitsFor(int task, int worker) {
+    boolean waitsFor(int task, int worker, long nowNanos) {
         WorkerSession reader = recorder.sessions().get(worker);
-        if (reader == null || !isOnlyInStore(task, worker)) {
+        boolean waits = isPureAndStored(task) ? !recomputations.allow(task, nowNanos) : isOnlyInStore(task, worker);
+        if (reader == null || !waits) {
             return false;
         }
         BackOff backOff = reads.computeIfAbsent(new Read(task, reader), isNew -> new BackOff());
@@ -67,6 +72,12 @@ public final class UnreadableResults {
             backOff.phase = Phase.FAILED;
         }
         return true;
+    }
+
+    boolean isPureAndStored(int task) {
+        return !state.graph().options(task).impure()
+                && tasks.place(task) == TaskTable.PLACE_CHECKPOINT
+                && !tasks.has(task, TaskTable.DISPATCHED);
     }
 
     private boolean isOnlyInStore(int task, int worker) {
@@ -93,7 +104,7 @@ public final class UnreadableResults {
         if (recorder.sessions().get(worker) != read.reader()) {
             return false;
         }
-        if (!isOnlyInStore(read.task(), worker)) {
+        if (!isOnlyInStore(read.task(), worker) && !isPureAndStored(read.task())) {
             moves.add(worker, read.task());
             return false;
         }
@@ -109,7 +120,7 @@ public final class UnreadableResults {
         return backOff.phase != Phase.ASKED || nowNanos - backOff.sinceNanos < SILENCE_NANOS;
     }
 
-    /** The tasks whose values are waited for. */
+    /** The tasks whose values are waited for and cannot be computed again. */
     public int[] tasks() {
         return reads.keySet().stream()
                 .filter(read -> !state.isEnded() && isOnlyInStore(read.task(), read.reader().worker))
@@ -142,15 +153,26 @@ public final class UnreadableResults {
         if (reads.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("waits for the checkpoint store: the stored result of "
-                + named(read -> "task " + state.graph().key(read.task())) + " cannot be read on "
-                + named(read -> read.reader().info.node())
-                + ", and cannot be computed again. The graph resumes when the store is back or the file is restored."
-                + " If the result is gone for good, fail its task with: akkord resume GRAPH --declare-lost");
+        List<Read> irreplaceable = reads.keySet().stream()
+                .filter(read -> !isPureAndStored(read.task()))
+                .toList();
+        return Optional.of(
+                irreplaceable.isEmpty()
+                        ? describe(reads.keySet())
+                                + ", although it was computed again. The graph resumes when the store is back."
+                        : describe(irreplaceable)
+                                + ", and cannot be computed again. The graph resumes when the store is back or the file is restored."
+                                + " If the result is gone for good, fail its task with: akkord resume GRAPH --declare-lost");
     }
 
-    private String named(Function<Read, String> name) {
-        List<String> names = reads.keySet().stream().map(name).distinct().toList();
+    private String describe(Collection<Read> failed) {
+        return "waits for the checkpoint store: the stored result of "
+                + named(failed, read -> "task " + state.graph().key(read.task())) + " cannot be read on "
+                + named(failed, read -> read.reader().info.node());
+    }
+
+    private static String named(Collection<Read> failed, Function<Read, String> name) {
+        List<String> names = failed.stream().map(name).distinct().toList();
         return names.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
                 + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : "");
     }

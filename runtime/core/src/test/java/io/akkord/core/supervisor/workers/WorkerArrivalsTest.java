@@ -14,6 +14,7 @@ import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.TaskResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -296,6 +297,30 @@ class WorkerArrivalsTest {
         bench.decide();
         assertThat(bench.dispatched("b")).containsExactly(0);
         assertThat(bench.moved("b")).containsExactly("0 from " + bench.number("b"));
+    }
+
+    @Test
+    void aCheckpointThatStaysUnreadableIsComputedAgainAfterGrowingPauses() {
+        bench.submit(TaskOptions.DEFAULT, GraphOptions.DEFAULT, false, new int[] {0}, NONE, new int[] {0});
+        bench.join("a");
+        bench.complete("a", CHECKPOINT, 0);
+        List<Integer> recomputedAt = new ArrayList<>();
+        for (int second = 0; second < 120; second++) {
+            bench.now = second * 1_000_000_000L;
+            bench.scheduler.received(
+                    0, new ToSupervisor.InputsUnavailable(new int[] {0}, new int[] {ToWorker.FROM_CHECKPOINT}));
+            bench.decide();
+            if (bench.dispatched("a").contains(0)) {
+                recomputedAt.add(second);
+                bench.complete("a", CHECKPOINT, 0);
+            }
+        }
+        assertThat(recomputedAt).containsExactly(0, 16, 47, 108);
+        assertThat(bench.scheduler.unreadable().message().orElseThrow())
+                .contains("node-a", "although it was computed again");
+        assertThat(bench.scheduler.unreadable().declareLost("ada"))
+                .as("the refusal")
+                .isPresent();
     }
 
     @Test
