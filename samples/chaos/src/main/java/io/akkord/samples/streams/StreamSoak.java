@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.logging.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The code of streams as it is, on the inline runtime and a virtual clock, through the faults that a seed draws. For one thread. */
 final class StreamSoak {
@@ -22,8 +23,10 @@ final class StreamSoak {
     private static final int LONGEST_CALM_MILLIS = 30_000;
     private static final int ONE_TASK_DIES_IN = 100;
 
-    /** Would tell of each outage that is acted out. */
+    /** The streams and the supervisors would warn of each injected fault. */
     private static final Logger STREAMS = Logger.getLogger("io.akkord.stream");
+
+    private static final String SUPERVISORS = "io.akkord.execution.inline";
 
     /** What the runtime holds. */
     record Level(int graphs, long tasks, long heapBytes) {}
@@ -45,14 +48,21 @@ final class StreamSoak {
     }
 
     static Outcome run(long seed, long clicks, Duration length) {
-        STREAMS.setFilter(warning -> false);
+        muteWarnings(true);
         try (TestSession session = TestSession.start()) {
             Day day = new Day(seed, clicks, session.now().toEpochMilli(), length.toMillis());
             try (Ledger ledger = new Ledger(day)) {
                 return new StreamSoak(session, day, ledger).soak();
             }
         } finally {
-            STREAMS.setFilter(null);
+            muteWarnings(false);
+        }
+    }
+
+    private static void muteWarnings(boolean mutes) {
+        STREAMS.setFilter(mutes ? warning -> false : null);
+        if (LoggerFactory.getLogger(SUPERVISORS) instanceof ch.qos.logback.classic.Logger log) {
+            log.setLevel(mutes ? ch.qos.logback.classic.Level.ERROR : null);
         }
     }
 
