@@ -309,10 +309,6 @@ public final class JournalRules {
                         tasks.manner(task).map(Tasks.Manner::isSubmission).orElse(true));
     }
 
-    int failedCount() {
-        return failed.cardinality();
-    }
-
     /** Whether a task failed because the only copy of an impure result was damaged. */
     public boolean isImpureResultLost() {
         return impureResultLost;

@@ -219,8 +219,11 @@ public final class FinalChecks {
 
     public static boolean isAnyWorkerBusy(World world) {
         return world.liveWorkers().stream()
-                .anyMatch(worker -> CoreInspector.hasGraph(worker.core(), World.GRAPH)
-                        || worker.core().running() > 0);
+                .anyMatch(worker -> knowsGraph(worker) || worker.core().running() > 0);
+    }
+
+    private static boolean knowsGraph(SimWorker worker) {
+        return CoreInspector.hasGraph(worker.core(), World.GRAPH) || worker.isLinked();
     }
 
     /** The graph has ended a while ago: nobody has anything of it. */
@@ -228,7 +231,7 @@ public final class FinalChecks {
         for (SimWorker worker : world.liveWorkers()) {
             require(
                     Invariant.NOTHING_IS_LEFT,
-                    !CoreInspector.hasGraph(worker.core(), World.GRAPH),
+                    !knowsGraph(worker),
                     () -> worker.id() + " still has the graph: " + worker);
             checkIdle(worker);
             require(

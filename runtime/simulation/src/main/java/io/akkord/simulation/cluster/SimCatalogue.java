@@ -53,10 +53,6 @@ final class SimCatalogue implements CatalogueHost {
         catalogue.start();
     }
 
-    boolean hasGraph() {
-        return state.open().contains(World.GRAPH) || state.closed().containsKey(World.GRAPH);
-    }
-
     void otherGraphRan(String name) {
         address().tell(new CatalogueCommand.EnterGraph(name, reply -> {}));
         otherGraphEnded(name);

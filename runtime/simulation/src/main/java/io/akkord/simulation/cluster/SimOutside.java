@@ -243,9 +243,9 @@ public final class SimOutside {
         if (!world.journal().isPruned() && !world.journal().replay().view().isSubmitted()) {
             return;
         }
-        SimCatalogue catalogue = world.runningCoordinator().orElseThrow().catalogue();
+
         long deadline = world.time().now() + 60 * SimRandom.SECOND;
-        while (catalogue.hasGraph() && world.journal().rules().outcome() != GraphStatus.State.FAILED) {
+        while (!world.journal().isPruned() && world.journal().rules().outcome() != GraphStatus.State.FAILED) {
             require(Invariant.NOTHING_IS_LEFT, world.time().now() < deadline, () -> "the graph is never pruned");
             world.graphs().anotherEnds(world.time().wallMillis());
             world.time().runFor(PATIENCE);

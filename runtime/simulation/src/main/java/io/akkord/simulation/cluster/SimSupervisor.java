@@ -144,6 +144,9 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
 
     private boolean prune(GraphCommand.PruneGraph request) {
         if (state.view().isBegun()) {
+            if (world.hasEnded()) {
+                FinalChecks.checkEnd(world, state);
+            }
             Optional<NameRecord> name = storage.nameOf(state.view());
             Optional<Decision> pruning = world.seams().prunes(supervisor);
             if (pruning.isEmpty()) {

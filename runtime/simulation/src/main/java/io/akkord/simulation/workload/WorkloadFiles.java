@@ -80,15 +80,6 @@ public final class WorkloadFiles {
                         + " file with that ending");
     }
 
-    /** Reads a workflow in WfFormat and nothing else. */
-    public static Workload readWorkflow(Path file) {
-        requireReadable(file);
-        if (!isWfFormat(file)) {
-            throw new WorkloadException(file + " has no object \"workflow\"; give a workflow in WfFormat, such as 1.5");
-        }
-        return WfFormat.read(file);
-    }
-
     private static void requireReadable(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new GraphNotFoundException("there is no file " + file + "; name a .json or .stg file");

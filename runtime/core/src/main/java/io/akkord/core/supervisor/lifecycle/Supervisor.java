@@ -326,6 +326,10 @@ public final class Supervisor {
         }
         for (Instruction instruction : decision.instructions()) {
             if (instruction instanceof Instruction.Send send) {
+                if (!links.has(send.worker())) {
+                    graph.warn("graph " + graph.id() + ": a message is lost because worker " + send.worker()
+                            + " has no link; this is a bug in Akkord");
+                }
                 links.send(send.worker(), send.message());
             } else if (instruction instanceof Instruction.OpenLink open) {
                 links.open(open.worker(), open.info());

@@ -70,6 +70,10 @@ final class WorkerLinks {
                 acknowledged);
     }
 
+    boolean has(int worker) {
+        return links.containsKey(worker);
+    }
+
     void close(int worker) {
         Link link = links.remove(worker);
         if (link != null) {
