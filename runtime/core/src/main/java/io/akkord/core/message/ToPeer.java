@@ -9,6 +9,9 @@ public sealed interface ToPeer permits ToPeer.Subscribe, ToPeer.Push, ToPeer.Not
 
     String graph();
 
+    /** The tasks whose results are meant. A negative last entry is no task, but the stamp of their holder. */
+    int[] tasks();
+
     /** The sender needs these results as soon as they are there; harmless when repeated. */
     record Subscribe(String graph, int[] tasks) implements ToPeer {}
 

@@ -19,6 +19,7 @@ import io.akkord.core.worker.slots.UnrecordedCompletions;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.ExecutionReports;
+import io.akkord.core.worker.state.HolderStamp;
 import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
@@ -82,8 +83,8 @@ public final class WorkerCore {
         if (message instanceof ToWorker.OpenGraph open) {
             // A worker gets another number when the graph's code is replaced. The message that said "anew" may have
             // been lost.
-            boolean isRenumbered = graph != null && graph.number != open.yourNumber();
-            open(graphOf(graphId, open.anew() || isRenumbered), open);
+            boolean isAnother = graph != null && (graph.number != open.yourNumber() || graph.life != open.life());
+            open(graphOf(graphId, open.anew() || isAnother), open);
         } else if (graph != null) {
             graph.dirty = true;
             received(graph, message);
@@ -177,7 +178,7 @@ public final class WorkerCore {
     public void received(String fromWorkerId, ToPeer message) {
         settle();
         WorkerGraph graph = graphs.get(message.graph());
-        if (graph == null) {
+        if (graph == null || !HolderStamp.fits(graph, fromWorkerId, message)) {
             if (message instanceof ToPeer.Subscribe subscribe) {
                 early.add(subscribe.graph(), fromWorkerId, subscribe.tasks(), port.nanos());
             }

@@ -10,6 +10,8 @@ import io.akkord.core.message.ToWorker;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A graph whose supervisor believes that the worker has nothing of it. */
 class NamesakeTest {
@@ -83,14 +85,14 @@ class NamesakeTest {
                 .satisfies(inventory -> assertThat(inventory.active()).containsExactly(0));
     }
 
-    @Test
-    void aWorkerThatGetsAnotherNumberReportsNothingThatItDidUnderTheFormerOne() {
+    @ParameterizedTest
+    @CsvSource({"3, 0", "0, 9"})
+    void aWorkerThatGetsAnotherNumberOrIncarnationReportsNothingThatItDidBefore(int number, long life) {
         one.open(TaskOptions.DEFAULT);
         one.dispatch(0, 1);
         one.finish(0);
         one.said.clear();
-
-        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, false, 0));
+        one.received(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, false, life));
 
         assertThat(completed()).isEmpty();
         assertThat(one.said(ToSupervisor.Inventory.class))

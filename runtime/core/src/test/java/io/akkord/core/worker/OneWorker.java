@@ -51,6 +51,7 @@ final class OneWorker {
     /** Ids of workers that do not answer. */
     final Set<String> unreachable = new HashSet<>();
 
+    byte @Nullable [] smallResult;
     boolean paused;
     boolean counted = true;
 
@@ -85,6 +86,7 @@ final class OneWorker {
             case "running" -> List.copyOf(running);
             case "unreachable" -> Set.copyOf(unreachable);
             case "storeWaits" -> Map.of();
+            case "smallResult" -> smallResult;
             case "nanos" -> nanos;
             case "hasRoomToSupervisor" -> true;
             default -> null;

@@ -11,13 +11,17 @@ import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferException;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +44,9 @@ final class InputFetches {
 
     /** Workers from which a fetch has failed, as they could not be reached, with the time. */
     private final Map<String, Long> notReached = new ConcurrentHashMap<>();
+
+    /** Each graph that has fetched something has a flag, which is set when the worker drops the graph. */
+    private final Map<String, AtomicBoolean> dropFlags = new HashMap<>();
 
     InputFetches(Worker worker) {
         this.worker = worker;
@@ -159,7 +166,27 @@ final class InputFetches {
                 worker.results(),
                 worker.checkpoints(),
                 worker.environment(),
-                worker.transfers());
+                worker.transfers(),
+                dropFlag(graph)::get);
+    }
+
+    private AtomicBoolean dropFlag(String graph) {
+        return dropFlags.computeIfAbsent(graph, any -> new AtomicBoolean());
+    }
+
+    /** Discards what the graph's fetches still bring, because it may begin anew with other code. */
+    void drop(String graph) {
+        Optional.ofNullable(dropFlags.remove(graph)).ifPresent(flag -> flag.set(true));
+    }
+
+    /** Hands the action that ends a fetch to the mailbox. A graph that has begun anew meanwhile does not hear of it. */
+    void report(String graph, CompletionStage<Runnable> fetch, Executor mailbox) {
+        AtomicBoolean isDropped = dropFlag(graph);
+        fetch.thenAccept(action -> mailbox.execute(() -> {
+            if (!isDropped.get() || !worker.epochs().containsKey(graph)) {
+                action.run();
+            }
+        }));
     }
 
     private void note(String workerId, @Nullable Throwable error) {

@@ -27,6 +27,7 @@ public final class TaskExecution {
     private volatile boolean isGivenUp;
     private boolean isSettled;
     private boolean isStoring;
+    private @Nullable TaskBodies startedWith;
 
     /** Other threads read it only after the carrier has ended. */
     private boolean isResolving;
@@ -66,6 +67,7 @@ public final class TaskExecution {
         worker.gated().requireAdmitted(task.graphId());
         TaskBodies bodies =
                 worker.bodies(task.graphId()).orElseThrow(() -> new CancellationException("the graph has ended"));
+        startedWith = bodies;
         bodies.code().enter();
         isResolving = true;
         TaskBody body = carrier.wrap(TracedBody.of(bodies, task));
@@ -101,10 +103,15 @@ public final class TaskExecution {
 
     /** From here on the task cannot be given up, because another try must not meet a result that still becomes visible. */
     private synchronized void settle() {
-        if (isGivenUp) {
+        if (isGivenUp || hasGraphBegunAnew()) {
             throw new CancellationException("the result is no longer needed");
         }
         isSettled = true;
+    }
+
+    /** The result of replaced code must not overwrite that of the new code. */
+    private boolean hasGraphBegunAnew() {
+        return worker.bodies(carrier.row().graphId()).orElse(startedWith) != startedWith;
     }
 
     private synchronized void beginStoring() {

@@ -93,7 +93,7 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
         if (from == null) {
             mailbox().execute(fetches.unavailable(graph, task, "worker " + workerId + " is not known"));
         } else {
-            fetches.fetch(from, graph, task, parts).thenAccept(mailbox()::execute);
+            fetches.report(graph, fetches.fetch(from, graph, task, parts), mailbox());
         }
     }
 
@@ -103,13 +103,13 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
         if (from == null) {
             WorkerPort.super.fetchParts(graph, tasks, parts, workerId);
         } else {
-            fetches.fetchParts(from, graph, tasks, parts).thenAccept(mailbox()::execute);
+            fetches.report(graph, fetches.fetchParts(from, graph, tasks, parts), mailbox());
         }
     }
 
     @Override
     public void readCheckpoint(String graph, int task, int[] parts) {
-        fetches.readCheckpoint(graph, task, parts).thenAccept(mailbox()::execute);
+        fetches.report(graph, fetches.readCheckpoint(graph, task, parts), mailbox());
     }
 
     @Override
@@ -151,11 +151,13 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
 
     @Override
     public void dropGraph(String graph) {
+        fetches.drop(graph);
         worker.dropGraph(graph);
     }
 
     @Override
     public void closeGraph(String graph) {
+        fetches.drop(graph);
         worker.forgetGraph(graph);
     }
 

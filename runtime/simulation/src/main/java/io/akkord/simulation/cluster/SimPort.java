@@ -106,9 +106,8 @@ public final class SimPort implements WorkerPort {
     @Override
     public void toPeer(String workerId, ToPeer message) {
         if (message instanceof ToPeer.Push push) {
-            for (int task : push.tasks()) {
-                world.transfers().countMessage(world.tasks().bytes(task));
-            }
+            Arrays.stream(push.tasks()).filter(task -> task >= 0).forEach(task -> world.transfers()
+                    .countMessage(world.tasks().bytes(task)));
         }
         worker.peers().send(workerId, message);
     }

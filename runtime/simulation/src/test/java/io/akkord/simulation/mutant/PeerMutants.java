@@ -5,6 +5,7 @@ import io.akkord.core.message.ToPeer.Push;
 import io.akkord.core.message.ToPeer.Subscribe;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -25,7 +26,11 @@ final class PeerMutants {
                         "wrong-push",
                         "pushed values are taken for one another",
                         message -> message instanceof Push push
-                                ? new Push(push.graph(), Columns.shifted(push.tasks()), push.lengths(), push.values())
+                                ? new Push(
+                                        push.graph(),
+                                        Columns.shifted(withoutStamp(push.tasks())),
+                                        push.lengths(),
+                                        push.values())
                                 : message));
     }
 
@@ -36,5 +41,9 @@ final class PeerMutants {
                 return change.apply(message);
             }
         });
+    }
+
+    private static int[] withoutStamp(int[] tasks) {
+        return Arrays.copyOf(tasks, tasks.length - 1);
     }
 }

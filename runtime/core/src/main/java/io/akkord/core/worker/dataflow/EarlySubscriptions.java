@@ -1,5 +1,7 @@
 package io.akkord.core.worker.dataflow;
 
+import io.akkord.core.message.ToPeer;
+import io.akkord.core.worker.state.HolderStamp;
 import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.WorkerGraph;
 import java.util.ArrayList;
@@ -32,11 +34,17 @@ public final class EarlySubscriptions {
         }
     }
 
-    /** The graph is here now. */
+    /** The graph is here now. Subscriptions to a later beginning of it go on waiting. */
     public void moveTo(Subscriptions subscriptions, WorkerGraph graph) {
         List<Early> all = byGraph.remove(graph.id);
         if (all != null) {
-            all.forEach(early -> subscriptions.add(graph, early.from(), early.tasks()));
+            for (Early early : all) {
+                if (HolderStamp.fits(graph, early.from(), new ToPeer.Subscribe(graph.id, early.tasks()))) {
+                    subscriptions.add(graph, early.from(), early.tasks());
+                } else {
+                    add(graph.id, early.from(), early.tasks(), early.nanos());
+                }
+            }
         }
     }
 }

@@ -50,7 +50,7 @@ public final class InputSources {
             if (input.isExchanged && isReachable(graph, source)) {
                 graph.toFetch.add(input.task);
             } else if (peer != null) {
-                graph.peer(peer.workerId()).subscribe(input.task);
+                graph.peer(peer.workerId()).subscribe(input.task, source);
             }
         }
     }

@@ -67,6 +67,6 @@ public final class Subscriptions {
     }
 
     public void flush(WorkerGraph graph) {
-        graph.drainPeers(outbox -> outbox.drain(graph.id).forEach(message -> port.toPeer(outbox.workerId, message)));
+        graph.drainPeers(outbox -> outbox.drain(graph).forEach(message -> port.toPeer(outbox.workerId, message)));
     }
 }

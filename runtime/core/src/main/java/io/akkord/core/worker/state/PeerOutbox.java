@@ -15,6 +15,9 @@ public final class PeerOutbox {
     /** Something was added since it was last drained. */
     boolean stirred;
 
+    /** The number of the other worker in the last subscription. */
+    private int holder;
+
     private IntList subscriptions = new IntList();
     private IntList pushed = new IntList();
     private IntList lengths = new IntList();
@@ -26,7 +29,8 @@ public final class PeerOutbox {
         this.workerId = workerId;
     }
 
-    public void subscribe(int task) {
+    public void subscribe(int task, int source) {
+        holder = source;
         subscriptions.add(task);
     }
 
@@ -41,18 +45,21 @@ public final class PeerOutbox {
         sizes.add(size);
     }
 
-    public List<ToPeer> drain(String graph) {
+    public List<ToPeer> drain(WorkerGraph graph) {
         List<ToPeer> messages = new ArrayList<>();
         if (!subscriptions.isEmpty()) {
+            subscriptions.add(HolderStamp.of(graph, holder));
             messages.add(new ToPeer.Subscribe(
-                    graph, Arrays.stream(subscriptions.drain()).distinct().toArray()));
+                    graph.id, Arrays.stream(subscriptions.drain()).distinct().toArray()));
         }
         if (!pushed.isEmpty()) {
-            messages.add(new ToPeer.Push(graph, pushed.drain(), lengths.drain(), values.toArray()));
+            push(HolderStamp.of(graph, graph.number), new byte[0]);
+            messages.add(new ToPeer.Push(graph.id, pushed.drain(), lengths.drain(), values.toArray()));
             values = new ByteList();
         }
         if (!noticed.isEmpty()) {
-            messages.add(new ToPeer.Notice(graph, noticed.drain(), sizes.toArray()));
+            notice(HolderStamp.of(graph, graph.number), 0);
+            messages.add(new ToPeer.Notice(graph.id, noticed.drain(), sizes.toArray()));
             sizes = new LongList();
         }
         return messages;

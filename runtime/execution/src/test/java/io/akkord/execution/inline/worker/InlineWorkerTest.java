@@ -219,6 +219,19 @@ class InlineWorkerTest implements InlineWorker.Host {
     }
 
     @Test
+    void aFetchThatEndsAfterTheGraphHasBegunAnewLeavesNoResult() {
+        first.run(0, InlineWorkerTest::large, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
+        Link second = new Link(1);
+        int[] task = {0};
+        second.send(
+                new ToWorker.KeepResults(task, new int[] {ToWorker.FROM_CHECKPOINT}),
+                new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0),
+                new ToWorker.KeepResults(task, new int[] {2}));
+        assertThat(second.all(ToSupervisor.Kept.class)).isEmpty();
+        assertThat(second.worker.results().contains("g", 0)).isFalse();
+    }
+
+    @Test
     void onlyTheWriteIsRepeatedWhileTheStoreIsAwayAndTheResultSurvivesItsWorker() throws InterruptedException {
         loop.interfereWith(new Interference() {
             @Override
@@ -290,6 +303,29 @@ class InlineWorkerTest implements InlineWorker.Host {
                 .asString()
                 .contains("ignored the interrupt");
         assertThat(first.all(ToSupervisor.Completed.class)).isEmpty();
+    }
+
+    static int slowToStop() throws InterruptedException {
+        try {
+            Surroundings.sleep(HOUR);
+        } catch (InterruptedException ignored) {
+            Surroundings.sleep(Duration.ofMillis(10));
+        }
+        return 1;
+    }
+
+    @Test
+    void aBodyThatEndsAfterTheGraphHasBegunAnewDoesNotOverwriteTheNewResult() throws InterruptedException {
+        onThread = true;
+        first.run(0, InlineWorkerTest::slowToStop, TaskOptions.DEFAULT, 0);
+        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0));
+        first.run(1, () -> 0, TaskOptions.DEFAULT, 0);
+        byte[] value = CODEC.encode(2);
+        first.send(
+                new ToWorker.KeepResults(new int[] {0}, new int[] {ToWorker.FROM_JOURNAL}),
+                new ToWorker.SupplyInputs(new int[] {0}, new int[] {value.length}, value));
+        passAnHour();
+        assertThat(first.result(0)).isEqualTo(2);
     }
 
     @Test
