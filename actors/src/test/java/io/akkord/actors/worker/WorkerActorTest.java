@@ -32,7 +32,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
@@ -58,6 +61,9 @@ class WorkerActorTest {
     private WorkerHost host;
     private TestProbe<GraphCommand> supervisor;
     private final ArrayDeque<Object> said = new ArrayDeque<>();
+
+    /** The tests acknowledge nothing, so the worker resends its frames whenever a task is slow. */
+    private final Set<Payload> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     @BeforeAll
     static void startKit() {
@@ -131,7 +137,7 @@ class WorkerActorTest {
                     return type.cast(message);
                 }
             }
-            if (supervisor.receiveMessage(PATIENCE) instanceof LocalWorkerFrame frame) {
+            if (supervisor.receiveMessage(PATIENCE) instanceof LocalWorkerFrame frame && seen.add(frame.payload())) {
                 said.addAll(messages(frame.payload()));
             }
         }
