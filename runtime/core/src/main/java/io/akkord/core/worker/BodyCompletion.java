@@ -86,7 +86,7 @@ final class BodyCompletion {
         graph.tidy(local);
         ToSupervisor.Failed failed = new ToSupervisor.Failed(row.task, row.attempt, row.tries, failure);
         port.toSupervisor(graph.id, retries ? new ToSupervisor.RetryWanted(failed) : failed);
-        graph.dirty = true;
+        graph.markDirty();
     }
 
     /** Nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
@@ -119,7 +119,7 @@ final class BodyCompletion {
     }
 
     private void endedInVain(WorkerGraph graph, TaskRow row) {
-        graph.dirty = true;
+        graph.markDirty();
         LocalTask local = graph.find(row.task);
         if (local != null && row.isImpure()) {
             inputs.stopped(graph, local);

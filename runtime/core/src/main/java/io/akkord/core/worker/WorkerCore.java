@@ -27,6 +27,7 @@ import io.akkord.core.worker.state.WorkerPort;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,10 @@ public final class WorkerCore {
 
     private final WorkerPort port;
     private final TreeMap<String, WorkerGraph> graphs = new TreeMap<>();
+
+    /** The graphs that may have something to send. A flush skips all others, of which there can be thousands. */
+    private final TreeSet<String> withNews = new TreeSet<>();
+
     private final UnrecordedCompletions unrecorded;
     private final Slots slots;
     private final InputSources sources;
@@ -85,7 +90,7 @@ public final class WorkerCore {
             boolean isRenumbered = graph != null && graph.number != open.yourNumber();
             open(graphOf(graphId, open.anew() || isRenumbered), open);
         } else if (graph != null) {
-            graph.dirty = true;
+            graph.markDirty();
             received(graph, message);
         }
     }
@@ -134,7 +139,7 @@ public final class WorkerCore {
             attempts.closed(graph);
             port.dropGraph(graphId);
         }
-        return graph == null || anew ? new WorkerGraph(graphId) : graph;
+        return graph == null || anew ? new WorkerGraph(graphId, withNews::add) : graph;
     }
 
     /** A new link to the supervisor: what the old one may have lost is said again. */
@@ -152,7 +157,7 @@ public final class WorkerCore {
         graph.workers.clear();
         graph.mayLeave = false;
         KeptReplicas.forgetAll(graph);
-        graph.dirty = true;
+        graph.markDirty();
         givingBack.forgetEffects(graph);
         if (!open.anew()) {
             BodyMessages.sayAgain(port, graph);
@@ -183,7 +188,7 @@ public final class WorkerCore {
             }
             return;
         }
-        graph.dirty = true;
+        graph.markDirty();
         if (message instanceof ToPeer.Subscribe subscribe) {
             subscriptions.add(graph, fromWorkerId, subscribe.tasks());
         } else if (message instanceof ToPeer.Push push) {
@@ -201,7 +206,7 @@ public final class WorkerCore {
             port.release(graphId, new int[] {task});
         } else {
             inputs.arrived(graph, task, size);
-            graph.dirty = true;
+            graph.markDirty();
         }
     }
 
@@ -219,7 +224,7 @@ public final class WorkerCore {
         if (graph != null && local != null) {
             reachReports.tell(graph);
             sources.unavailable(graph, local);
-            graph.dirty = true;
+            graph.markDirty();
         }
     }
 
@@ -254,7 +259,7 @@ public final class WorkerCore {
         WorkerGraph graph = graphs.get(graphId);
         if (graph != null) {
             port.toSupervisor(graphId, ToSupervisor.OperationsChanged.foundCode());
-            graph.dirty = true;
+            graph.markDirty();
         }
     }
 
@@ -295,7 +300,7 @@ public final class WorkerCore {
             port.toSupervisor(
                     row.graph.id,
                     new ToSupervisor.InputsUnavailable(new int[] {row.task}, new int[] {ToWorker.FROM_CHECKPOINT}));
-            row.graph.dirty = true;
+            row.graph.markDirty();
         }
         rescheduled(row, REREAD_MILLIS);
     }
@@ -308,7 +313,7 @@ public final class WorkerCore {
             // The loss of a result that the supervisor has not heard of would mean nothing to it.
             unrecorded.report(row.graph);
             inputs.gone(row.graph, row, input);
-            row.graph.dirty = true;
+            row.graph.markDirty();
         }
     }
 
@@ -333,18 +338,25 @@ public final class WorkerCore {
      */
     public void report() {
         unrecorded.reporting();
-        for (WorkerGraph graph : graphs.values()) {
-            graph.reportDue |= !graph.outbox.isEmpty();
-            graph.dirty |= graph.reportDue;
+        for (String id : withNews) {
+            WorkerGraph graph = graphs.get(id);
+            if (graph != null && !graph.outbox.isEmpty()) {
+                graph.reportDue = true;
+                graph.markDirty();
+            }
         }
     }
 
     /** Sends what others wait for; to be called after each burst of arrivals. */
     public void flush() {
         slots.reconsider();
-        for (WorkerGraph graph : graphs.values()) {
-            if (graph.dirty) {
+        for (String id = withNews.ceiling(""); id != null; id = withNews.higher(id)) {
+            WorkerGraph graph = graphs.get(id);
+            if (graph != null && graph.isDirty()) {
                 flush(graph);
+            }
+            if (graph == null || (!graph.isDirty() && graph.outbox.isEmpty())) {
+                withNews.remove(id);
             }
         }
     }
@@ -353,7 +365,7 @@ public final class WorkerCore {
         sources.flush(graph);
         subscriptions.flush(graph);
         keeping.tell(graph);
-        graph.dirty = false;
+        graph.markFlushed();
         unrecorded.flush(graph);
     }
 

@@ -25,7 +25,7 @@ public final class BodyMessages {
             }
             told.add(message);
             port.toSupervisor(row.graph.id, message);
-            row.graph.dirty = true;
+            row.graph.markDirty();
         }
     }
 

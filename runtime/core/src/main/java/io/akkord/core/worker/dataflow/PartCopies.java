@@ -95,6 +95,6 @@ public final class PartCopies {
             sources.ask(graph, input);
         }
         graph.tidy(input);
-        graph.dirty = true;
+        graph.markDirty();
     }
 }

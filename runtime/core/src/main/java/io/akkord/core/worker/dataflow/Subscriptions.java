@@ -42,7 +42,7 @@ public final class Subscriptions {
         if (subscribed != null) {
             local.subscribers = null;
             news = true;
-            graph.dirty = true;
+            graph.markDirty();
             byte[] small = port.smallResult(graph.id, local.task);
             subscribed.forEach(outbox -> {
                 graph.stir(outbox);

@@ -45,7 +45,7 @@ public final class UnreachableWorkers {
         Set<String> before = graph.toldUnreachable;
         if (!now.equals(before)) {
             graph.toldUnreachable = Set.copyOf(now);
-            graph.dirty = true;
+            graph.markDirty();
             port.toSupervisor(
                     graph.id, new ToSupervisor.Unreachable(now.stream().sorted().toList()));
             awaited(graph, worker -> before.contains(worker) && !now.contains(worker))
@@ -68,7 +68,7 @@ public final class UnreachableWorkers {
             from.add(input.source);
         }
         if (!inputs.isEmpty()) {
-            graph.dirty = true;
+            graph.markDirty();
             port.toSupervisor(graph.id, new ToSupervisor.InputsUnavailable(inputs.toArray(), from.toArray()));
         }
     }

@@ -39,7 +39,7 @@ public final class WaitingBodies {
 
     private void call(WorkerGraph graph, BodyWait wait) {
         port.toSupervisor(graph.id, wait.question);
-        graph.dirty = true;
+        graph.markDirty();
     }
 
     public void answered(WorkerGraph graph, ToWorker.Answer answer) {

@@ -31,6 +31,7 @@ public final class UnrecordedCompletions {
         count++;
         bytes += outcome.inline().length;
         graph.outbox.add(local.task, attempt, outcome);
+        graph.markDirty();
         gathered = true;
     }
 
@@ -71,7 +72,7 @@ public final class UnrecordedCompletions {
         if (port.hasRoomToSupervisor(graph.id)) {
             report(graph);
         } else {
-            graph.dirty = true;
+            graph.markDirty();
         }
     }
 

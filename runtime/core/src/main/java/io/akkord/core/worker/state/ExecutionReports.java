@@ -47,7 +47,7 @@ public final class ExecutionReports {
     private void tellStoreWait(WorkerGraph graph, String reason) {
         if (!reason.equals(graph.toldStoreWait) && ClusterFeature.STORE_WAITS.isIn(graph.version)) {
             graph.toldStoreWait = reason;
-            graph.dirty = true;
+            graph.markDirty();
             port.toSupervisor(graph.id, new ToSupervisor.AwaitsStore(reason));
         }
     }
@@ -55,7 +55,7 @@ public final class ExecutionReports {
     private void tell(WorkerGraph graph, ToSupervisor.Executing now) {
         if (!isSame(now, graph.toldExecuting)) {
             graph.toldExecuting = now;
-            graph.dirty = true;
+            graph.markDirty();
             port.toSupervisor(graph.id, now);
         }
     }

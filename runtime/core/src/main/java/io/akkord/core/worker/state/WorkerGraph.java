@@ -71,14 +71,34 @@ public final class WorkerGraph {
     /** What bodies have told the supervisor without waiting, by their attempts; in the order in which they began to. */
     public final Map<TaskRow, List<ToSupervisor>> told = new LinkedHashMap<>();
 
-    public boolean dirty;
+    private boolean dirty;
+
+    private final Consumer<String> onDirty;
+
     /** The completions that gathered are to be reported. */
     public boolean reportDue;
     /** As far as this graph goes, the worker may leave. */
     public boolean mayLeave;
 
-    public WorkerGraph(String id) {
+    /** @param onDirty receives the id whenever the graph begins to need a flush */
+    public WorkerGraph(String id, Consumer<String> onDirty) {
         this.id = id;
+        this.onDirty = onDirty;
+    }
+
+    public void markDirty() {
+        if (!dirty) {
+            dirty = true;
+            onDirty.accept(id);
+        }
+    }
+
+    public void markFlushed() {
+        dirty = false;
+    }
+
+    public boolean isDirty() {
+        return dirty;
     }
 
     /** What waits to be said to another worker, for something to be added. */

@@ -23,7 +23,16 @@ class BundleRaceTest {
     private static final int SLOTS = 3;
 
     private static TaskRow row(int task) {
-        return new TaskRow(new WorkerGraph("g"), task, 1, 0, TaskOptions.DEFAULT, (byte) 0, 0, new int[0], new byte[0]);
+        return new TaskRow(
+                new WorkerGraph("g", dirty -> {}),
+                task,
+                1,
+                0,
+                TaskOptions.DEFAULT,
+                (byte) 0,
+                0,
+                new int[0],
+                new byte[0]);
     }
 
     /** Each task with some of those before it as its inputs. */

@@ -42,7 +42,7 @@ class ReadyQueueTest {
 
     @Test
     void withinAGraphPriorityIsFirstThenRankThenArrival() {
-        WorkerGraph graph = new WorkerGraph("g");
+        WorkerGraph graph = new WorkerGraph("g", dirty -> {});
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         queue.add(row(graph, 1, 5));
         queue.add(row(graph, 2, 7));
@@ -53,7 +53,7 @@ class ReadyQueueTest {
 
     @Test
     void underTheOrderingByPriorityTheRankHasTheAgeing() {
-        WorkerGraph graph = new WorkerGraph("g");
+        WorkerGraph graph = new WorkerGraph("g", dirty -> {});
         graph.ordering = Ordering.PRIORITY;
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         queue.add(row(graph, 1, -500, TaskOptions.DEFAULT.withPriority(9)));
@@ -63,8 +63,8 @@ class ReadyQueueTest {
 
     @Test
     void graphsGetTimeByTheirWeightHoweverLongTheirTasksAre() {
-        WorkerGraph heavy = new WorkerGraph("heavy");
-        WorkerGraph light = new WorkerGraph("light");
+        WorkerGraph heavy = new WorkerGraph("heavy", dirty -> {});
+        WorkerGraph light = new WorkerGraph("light", dirty -> {});
         heavy.ready.weight = 3;
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         for (int task = 0; task < 5000; task++) {
@@ -86,8 +86,8 @@ class ReadyQueueTest {
 
     @Test
     void aGraphThatComesLateIsOwedNothing() {
-        WorkerGraph early = new WorkerGraph("early");
-        WorkerGraph late = new WorkerGraph("late");
+        WorkerGraph early = new WorkerGraph("early", dirty -> {});
+        WorkerGraph late = new WorkerGraph("late", dirty -> {});
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         for (int task = 0; task < 200; task++) {
             queue.add(row(early, task, 0));
@@ -177,7 +177,7 @@ class ReadyQueueTest {
     }
 
     private static void submit(ReadyQueue queue, String id, int weight, int tasks) {
-        WorkerGraph graph = new WorkerGraph(id);
+        WorkerGraph graph = new WorkerGraph(id, dirty -> {});
         graph.ready.weight = weight;
         for (int task = 0; task < tasks; task++) {
             queue.add(row(graph, task, 0));
@@ -197,8 +197,8 @@ class ReadyQueueTest {
 
     @Test
     void theGraphWithTheLeastWorkLeftGoesFirst() {
-        WorkerGraph large = new WorkerGraph("large");
-        WorkerGraph small = new WorkerGraph("small");
+        WorkerGraph large = new WorkerGraph("large", dirty -> {});
+        WorkerGraph small = new WorkerGraph("small", dirty -> {});
         large.ready.remainingMicros = 1000;
         small.ready.remainingMicros = 10;
         ReadyQueue queue = queue(GraphOrdering.SHORTEST_REMAINING);
@@ -210,8 +210,8 @@ class ReadyQueueTest {
 
     @Test
     void thePriorityOfGraphsAges() {
-        WorkerGraph dear = new WorkerGraph("dear");
-        WorkerGraph poor = new WorkerGraph("poor");
+        WorkerGraph dear = new WorkerGraph("dear", dirty -> {});
+        WorkerGraph poor = new WorkerGraph("poor", dirty -> {});
         ReadyQueue queue = queue(GraphOrdering.PRIORITY);
         queue.add(row(poor, 0, 0));
         int before = 0;
@@ -226,7 +226,7 @@ class ReadyQueueTest {
 
     @Test
     void tasksWhoseResourcesAreTakenStepAside() {
-        WorkerGraph graph = new WorkerGraph("g");
+        WorkerGraph graph = new WorkerGraph("g", dirty -> {});
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         TaskOptions gpu = TaskOptions.DEFAULT.withResource("gpu", 1);
         queue.add(row(graph, 1, 9, gpu));
@@ -240,7 +240,7 @@ class ReadyQueueTest {
 
     @Test
     void theLastOnesThatWouldRunAreGivenBack() {
-        WorkerGraph graph = new WorkerGraph("g");
+        WorkerGraph graph = new WorkerGraph("g", dirty -> {});
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         for (int task = 0; task < 6; task++) {
             queue.add(row(
