@@ -119,7 +119,11 @@ public final class TestSession extends InlineSession {
      */
     @Experimental
     public static void sleep(Duration time) throws InterruptedException {
-        Surroundings.sleep(time);
+        if (Surroundings.ofThisThread() instanceof LoopProcess process) {
+            process.loop().sleepExactly(time);
+        } else {
+            Surroundings.sleep(time);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Schedule;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import java.time.Duration;
@@ -221,5 +222,45 @@ class TestSessionTest {
         assertThatThrownBy(waiting::await)
                 .isInstanceOf(GraphCancelledException.class)
                 .hasMessageContaining("closed");
+    }
+
+    public interface Carrier {
+        String quote(int millis) throws InterruptedException;
+    }
+
+    private static final Carrier HIDDEN_SLEEPER = millis -> {
+        TestSession.sleep(Duration.ofMillis(millis));
+        return millis + " ms";
+    };
+
+    public static String quote(int millis) throws InterruptedException {
+        return HIDDEN_SLEEPER.quote(millis);
+    }
+
+    @Test
+    void theFasterStepWinsARaceAlthoughItSleepsOnTheCallersStack() {
+        Task<String> fast = Task.call(TestSessionTest::quote, 50);
+        Task<String> slow = Task.call(TestSessionTest::quote, 30_000);
+        try (TestSession own = TestSession.start();
+                Session inline = Akkord.inline()) {
+            Instant start = own.now();
+            for (Session session : List.of(own, inline)) {
+                assertThat(session.compute(Task.first(fast, slow))).isEqualTo("50 ms");
+                assertThat(session.compute(Task.first(slow, fast))).isEqualTo("50 ms");
+            }
+            assertThat(own.now()).isEqualTo(start.plusMillis(100));
+        }
+    }
+
+    @Test
+    void aSleepThatWouldHoldUpTheTestIsRefusedWhateverTheProgramRecoversFrom() {
+        Task<String> forgiving = Task.call(TestSessionTest::quote, 60_000)
+                .recover(RuntimeException.class, failure -> Task.literal("none"));
+        try (TestSession own = TestSession.start()) {
+            assertThatThrownBy(() -> own.submit("quote", forgiving)).hasMessageContaining("withSeed");
+        }
+        try (TestSession own = TestSession.start().withSeed(1)) {
+            assertThat(own.submit("quote", forgiving).await()).isEqualTo("60000 ms");
+        }
     }
 }

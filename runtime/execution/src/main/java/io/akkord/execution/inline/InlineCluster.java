@@ -231,6 +231,10 @@ public final class InlineCluster implements AutoCloseable {
 
     /** Ends the unfinished graphs, so that those who wait for them are told. */
     void terminateGraphs() {
+        if (loop.hasRefused()) {
+            close();
+            return;
+        }
         loop.locked(() -> unfinished
                 .all()
                 .forEach(id -> tell(new GatewayCommand.ToGraph(

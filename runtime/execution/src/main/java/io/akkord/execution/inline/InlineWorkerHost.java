@@ -51,6 +51,7 @@ final class InlineWorkerHost implements InlineWorker.Host {
     @Override
     public boolean needsThread(TaskRow row, OperationSpec operation) {
         return cluster.isConcurrent()
+                || cluster.loop.hasSleeperOnCaller()
                 || (cluster.loop.isVirtual()
                         && cluster.loop.waitingThreads() < MOST_THREADS
                         && MayWait.of(operation, cluster.loader));

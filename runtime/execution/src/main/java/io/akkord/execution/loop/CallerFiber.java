@@ -28,7 +28,9 @@ final class CallerFiber extends Fiber {
         new Driver(
                         loop,
                         () -> until.isDone() || !process.isAlive() || (isInterrupted && !isReplayable),
-                        isReplayable ? Driver.Mode.SUSPEND : Driver.Mode.AWAIT)
+                        isReplayable
+                                ? Driver.Mode.SUSPEND
+                                : loop.sleepingOnCaller.contains(this) ? Driver.Mode.SLEEP : Driver.Mode.AWAIT)
                 .run();
     }
 

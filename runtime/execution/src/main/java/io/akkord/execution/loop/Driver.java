@@ -10,6 +10,8 @@ final class Driver {
         SETTLE,
         /** Runs until the condition holds, or nothing could make it hold. */
         AWAIT,
+        /** Like {@link #AWAIT}, but refuses to move virtual time while a call further down the stack could return. */
+        SLEEP,
         /** Like {@link #AWAIT}, but gives up when it would have to wait while a call further down the stack could return. */
         SUSPEND
     }
@@ -41,7 +43,7 @@ final class Driver {
         loop.clock.progressed();
         try {
             boolean mayContinue = true;
-            while (mayContinue && !isDone.getAsBoolean() && !thread.isInterrupted()) {
+            while (mayContinue && !isDone.getAsBoolean() && !thread.isInterrupted() && loop.refusal == null) {
                 mayContinue = loop.step() || passTime();
             }
         } catch (InterruptedException e) {
@@ -54,6 +56,9 @@ final class Driver {
             }
             loop.changed.signalAll();
         }
+        if (loop.refusal != null) {
+            throw loop.refusal;
+        }
     }
 
     private boolean passTime() throws InterruptedException {
@@ -65,6 +70,12 @@ final class Driver {
             return false;
         }
         if (isAlone && loop.clock.isVirtual()) {
+            if (mode == Mode.SLEEP && outer != null && outer.wantsThread()) {
+                // It fails every later call too, so that no catch or retry of the program can hide it.
+                loop.refusal = new IllegalStateException(
+                        "a task calls TestSession.sleep through an interface or reflection, so it holds the test's thread and would delay other work; start the session with withSeed(1), which gives every task a thread");
+                return false;
+            }
             long before = loop.wallMillis();
             boolean goesOn = loop.clock.skip(loop.clock.alarms.hasAny(LoopProcess::hasAwaitedAlarm));
             if (loop.wallMillis() != before) {

@@ -1,5 +1,6 @@
 package io.akkord.execution.loop;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.core.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,6 +64,12 @@ public final class EventLoop implements AutoCloseable {
     private @Nullable SplittableRandom order;
     private volatile Interference interference = Interference.NONE;
     private volatile boolean isClosed;
+
+    /** The tasks that are in {@link #sleepExactly} on the stack of a driving thread. */
+    final Set<Fiber> sleepingOnCaller = ConcurrentHashMap.newKeySet();
+
+    /** Why virtual time cannot continue correctly. */
+    volatile @Nullable IllegalStateException refusal;
 
     private EventLoop(Optional<Instant> virtualStart) {
         this.clock = new LoopClock(virtualStart);
@@ -164,6 +172,22 @@ public final class EventLoop implements AutoCloseable {
             throw new InterruptedException();
         }
         return future.isDone();
+    }
+
+    /** Lets the calling task take this long. Unlike a pause between two retries, it must delay nothing else. */
+    public void sleepExactly(Duration time) throws InterruptedException {
+        Optional<Fiber> onCaller = currentFiber().filter(CallerFiber.class::isInstance);
+        onCaller.ifPresent(sleepingOnCaller::add);
+        try {
+            Surroundings.sleep(time);
+        } finally {
+            onCaller.ifPresent(sleepingOnCaller::remove);
+        }
+    }
+
+    /** Whether new tasks need threads, because they could keep a sleeping one below them on the stack from waking on time. */
+    public boolean hasSleeperOnCaller() {
+        return !sleepingOnCaller.isEmpty();
     }
 
     private void drive(CompletableFuture<?> until) {
@@ -315,6 +339,11 @@ public final class EventLoop implements AutoCloseable {
         return order == null && clock.alarms.nextDue() == Long.MAX_VALUE;
     }
 
+    /** Whether every call fails, because virtual time cannot continue correctly. */
+    public boolean hasRefused() {
+        return refusal != null;
+    }
+
     public boolean isClosed() {
         return isClosed;
     }
@@ -323,6 +352,7 @@ public final class EventLoop implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        refusal = null;
         killed();
         boolean isInterrupted = Thread.interrupted();
         try {

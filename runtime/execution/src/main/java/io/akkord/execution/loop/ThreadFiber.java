@@ -7,10 +7,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A fiber with a thread of its own, which runs only while the driving thread waits for it. */
 final class ThreadFiber extends Fiber {
     private static final long BETWEEN_LOCK_CHECKS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** About ten seconds. Checks are counted instead of timed, because a debugger may stop all threads. */
+    private static final int CHECKS_UNTIL_WARNING = 2_000;
 
     private final Condition turnChanged = loop.lock.newCondition();
     private boolean isStarted;
@@ -61,10 +65,16 @@ final class ThreadFiber extends Fiber {
     /** Also returns if the fiber is blocked by one that waits, since that one needs the loop in order to continue. */
     private void awaitTurnEnd() {
         try {
+            int checks = 0;
             while (hasTurn) {
                 if (turnChanged.awaitNanos(BETWEEN_LOCK_CHECKS_NANOS) <= 0 && isBlockedByWaitingFiber()) {
                     loop.blocked.add(this);
                     return;
+                }
+                Thread own = thread;
+                checks = own != null && own.getState() == Thread.State.WAITING ? checks + 1 : 0;
+                if (checks == CHECKS_UNTIL_WARNING) {
+                    warnOfWait();
                 }
             }
         } catch (InterruptedException e) {
@@ -120,5 +130,15 @@ final class ThreadFiber extends Fiber {
             mayContinue = null;
             loop.start(this);
         }
+    }
+
+    private void warnOfWait() {
+        Throwable place = new Throwable("the code waits here");
+        place.setStackTrace(stack());
+        LoggerFactory.getLogger(ThreadFiber.class)
+                .warn(
+                        "code on {} has waited outside Akkord for ten seconds. Nothing else in its session runs meanwhile, so it must not wait for a task on a latch, queue or future of the JDK",
+                        process.name(),
+                        place);
     }
 }
