@@ -26,6 +26,7 @@ final class SweptWorld<W> implements Subject {
             throw new AkkordException("the world cannot be created: " + e, e);
         }
         this.registered = WorldParts.of(world);
+        instances.refuseCopies(captured -> WorldParts.objectionToCopy(world, captured));
         forgetInstances();
     }
 

@@ -3,6 +3,8 @@ package io.akkord.execution.instance;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Instances that a program has registered one by one. They are ready at all times. */
@@ -11,6 +13,7 @@ public final class NamedInstances implements ProgramInstances {
     public static final ProgramInstances NONE = new NamedInstances();
 
     private volatile Map<String, Object> byName = Map.of();
+    private volatile Function<Object, Optional<String>> objections = any -> Optional.empty();
 
     /**
      * Registers an instance.
@@ -51,6 +54,16 @@ public final class NamedInstances implements ProgramInstances {
         copy.byName = byName;
         copy.add(name, instance);
         return copy;
+    }
+
+    /** Sets the rule behind {@link #objectionToCopy}. */
+    public void refuseCopies(Function<Object, Optional<String>> rule) {
+        objections = rule;
+    }
+
+    @Override
+    public Optional<String> objectionToCopy(Object object) {
+        return objections.apply(object);
     }
 
     public boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.akkord.execution.instance;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,11 @@ public interface ProgramInstances {
     /** Whether the application uses a proxy in place of this object, as far as is known by now. */
     default boolean isBehindProxy(Object object) {
         return false;
+    }
+
+    /** Explains why a task must not capture a copy of this object, which is no instance. */
+    default Optional<String> objectionToCopy(Object object) {
+        return Optional.empty();
     }
 
     /** The gate that the tasks of this application have to pass. */

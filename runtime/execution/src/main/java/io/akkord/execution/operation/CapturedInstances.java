@@ -24,6 +24,11 @@ final class CapturedInstances {
             throw new OperationRefusedException(shown + " has captured the object behind the proxy of the bean \""
                     + name + "\"; use a reference to one of its methods, or capture the bean that was injected");
         }
+        if (name == null && argument != null) {
+            instances.objectionToCopy(argument).ifPresent(objection -> {
+                throw new OperationRefusedException(shown + " " + objection);
+            });
+        }
         return name;
     }
 

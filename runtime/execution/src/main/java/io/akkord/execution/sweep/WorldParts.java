@@ -1,16 +1,24 @@
 package io.akkord.execution.sweep;
 
+import io.akkord.api.Session;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.Immutability;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,37 +29,84 @@ public final class WorldParts {
     private static final int DEEPEST = 4;
     private static final int MOST_ELEMENTS = 32;
 
-    private final Map<String, Object> byPath = new LinkedHashMap<>();
-    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    private WorldParts() {}
-
-    /** Returns the world and its parts by their paths, such as {@code world.bank}. */
-    public static Map<String, Object> of(Object world) {
-        WorldParts parts = new WorldParts();
-        parts.add("world", world, 0);
-        return parts.byPath;
+    private record Part(Object object, @Nullable Part owner, String step, int depth) {
+        String path() {
+            Deque<String> steps = new ArrayDeque<>();
+            for (Part each = this; each != null; each = each.owner) {
+                steps.addFirst(each.step);
+            }
+            return String.join("", steps);
+        }
     }
 
-    private void add(String path, @Nullable Object part, int depth) {
-        if (part == null || depth > DEEPEST || (depth > 0 && !isMutable(part)) || !seen.add(part)) {
-            return;
+    private final List<Part> found = new ArrayList<>();
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private WorldParts(Object root, int deepest, int mostElements) {
+        seen.add(root);
+        found.add(new Part(root, null, "world", 0));
+        for (int next = 0; next < found.size() && found.get(next).depth() < deepest; next++) {
+            addContents(found.get(next), mostElements);
         }
-        byPath.put(path, part);
-        Collection<?> elements =
-                part instanceof Map<?, ?> map ? map.values() : part instanceof Collection<?> all ? all : List.of();
+    }
+
+    /** Returns the world and the parts to register by their paths, such as {@code world.bank}. Long collections count as test data. */
+    public static Map<String, Object> of(Object world) {
+        Map<String, Object> byPath = new LinkedHashMap<>();
+        new WorldParts(world, DEEPEST, MOST_ELEMENTS).found.forEach(part -> byPath.put(part.path(), part.object()));
+        return byPath;
+    }
+
+    /** Explains why an object must not be copied, if it is or contains a mutable object that the world holds now. */
+    public static Optional<String> objectionToCopy(Object world, Object captured) {
+        if (!mayHoldState(captured)) {
+            return Optional.empty();
+        }
+        Set<Object> copied = new WorldParts(captured, Integer.MAX_VALUE, Integer.MAX_VALUE).seen;
+        return new WorldParts(world, Integer.MAX_VALUE, Integer.MAX_VALUE)
+                .found.stream()
+                        .filter(part -> copied.contains(part.object()))
+                        .findFirst()
+                        .map(
+                                part -> "captures " + part.path()
+                                        + " as a copy, so the check would not see its changes; capture the world instead, register the part with withInstance, or make the copy yourself");
+    }
+
+    private void addContents(Part owner, int mostElements) {
+        Collection<?> elements = elementsOf(owner.object());
         int index = 0;
-        // A longer collection holds test data rather than fakes.
-        for (Object element : elements.size() <= MOST_ELEMENTS ? elements : List.of()) {
-            add(path + "[" + index++ + "]", element, depth + 1);
+        for (Object element : elements.size() <= mostElements ? elements : List.of()) {
+            add(element, owner, "[" + index++ + "]");
         }
-        for (Class<?> type = part.getClass(); isUsers(type); type = type.getSuperclass()) {
+        for (Class<?> type = owner.object().getClass(); isUsers(type); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
-                    add(path + "." + field.getName(), valueOf(field, part), depth + 1);
+                    add(valueOf(field, owner.object()), owner, "." + field.getName());
                 }
             }
         }
+    }
+
+    private void add(@Nullable Object object, Part owner, String step) {
+        if (object != null && mayHoldState(object) && seen.add(object)) {
+            found.add(new Part(object, owner, step, owner.depth() + 1));
+        }
+    }
+
+    private static Collection<?> elementsOf(Object holder) {
+        if (holder instanceof Map<?, ?> map) {
+            return map.values();
+        }
+        if (holder instanceof Object[] array) {
+            return Arrays.asList(array);
+        }
+        if (holder instanceof Optional<?> optional) {
+            return optional.stream().toList();
+        }
+        if (holder instanceof AtomicReference<?> reference) {
+            return Collections.singleton(reference.get());
+        }
+        return holder instanceof Collection<?> all ? all : List.of();
     }
 
     private static @Nullable Object valueOf(Field field, Object owner) {
@@ -62,14 +117,17 @@ public final class WorldParts {
         }
     }
 
-    private static boolean isMutable(Object part) {
+    private static boolean mayHoldState(Object part) {
         Class<?> type = part.getClass();
-        boolean mayHoldState = part instanceof Collection
+        boolean isHolder = part instanceof Collection
                 || part instanceof Map
+                || part instanceof Optional
+                || part instanceof AtomicReference
+                || part instanceof BitSet
                 || part instanceof StringBuilder
                 || type.isArray()
                 || isUsers(type);
-        return mayHoldState
+        return isHolder
                 && !(part instanceof Number)
                 && !type.getName().startsWith("java.util.Collections$Empty")
                 && !Immutability.of(part);
@@ -79,6 +137,8 @@ public final class WorldParts {
         return type.getClassLoader() != null
                 && !type.isHidden()
                 && !type.getName().startsWith("io.akkord.api.")
+                && !type.getName().startsWith("io.akkord.execution.")
+                && !Session.class.isAssignableFrom(type)
                 && !StableNames.isOfLibrary(type);
     }
 }
