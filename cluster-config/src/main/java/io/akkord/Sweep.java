@@ -8,6 +8,7 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.execution.inline.InlineCodecs;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.sweep.RunPool;
 import io.akkord.execution.sweep.Subject;
 import io.akkord.execution.sweep.SweepCase;
 import io.akkord.execution.sweep.Sweeper;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Tests a program by disturbing it at every point. A sweep runs the program once in a {@link TestSession} and counts its points:
@@ -68,6 +70,7 @@ public final class Sweep<W> {
     private long seed = 1;
     private int workers = 2;
     private int maxRuns = 1000;
+    private int parallelism = 1;
     private Optional<SweepCase> only = Optional.empty();
 
     private Sweep(Callable<W> worlds) {
@@ -100,6 +103,7 @@ public final class Sweep<W> {
         copy.seed = seed;
         copy.workers = workers;
         copy.maxRuns = maxRuns;
+        copy.parallelism = parallelism;
         copy.only = only;
         change.accept(copy);
         return copy;
@@ -135,6 +139,14 @@ public final class Sweep<W> {
         return changed(copy -> copy.maxRuns = atLeast(2, count, "runs"));
     }
 
+    /**
+     * Carries out this many runs at a time, instead of one. The report stays the same, provided that the runs share nothing
+     * outside their worlds, such as static fields or files.
+     */
+    public Sweep<W> withParallelism(int count) {
+        return changed(copy -> copy.parallelism = atLeast(1, count, "parallel runs"));
+    }
+
     private static int atLeast(int least, int count, String what) {
         if (count < least) {
             throw new IllegalArgumentException("the number of " + what + " is " + count + "; give at least " + least);
@@ -157,13 +169,19 @@ public final class Sweep<W> {
         enabled.removeIf(each -> excluded.contains(each)
                 || (each == Disturbance.DEPLOY && !parts.containsKey(Subject.Part.NEXT_VERSION))
                 || (each == Disturbance.READER && !parts.containsKey(Subject.Part.READER)));
-        NamedInstances instances = new NamedInstances();
-        Sweeper sweeper = new Sweeper(
-                () -> new SweptWorld<>(worlds, parts, instances),
-                ProgramClasses.ofThisThread(instances),
+        Sweeper sweeper = new Sweeper(new RunPool(
+                Stream.generate(this::newSlot)
+                        .limit(Math.min(parallelism, maxRuns))
+                        .toList(),
                 CODECS,
-                workers);
+                workers));
         return only.map(sweeper::repeat).orElseGet(() -> sweeper.sweep(seed, enabled, maxRuns));
+    }
+
+    private RunPool.Slot newSlot() {
+        NamedInstances instances = new NamedInstances();
+        return new RunPool.Slot(
+                () -> new SweptWorld<>(worlds, parts, instances), ProgramClasses.ofThisThread(instances));
     }
 
     /**

@@ -9,10 +9,16 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.SweepReport;
 import io.akkord.api.Task;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -175,8 +181,13 @@ class SweepTest {
                 },
                 NOTHING);
 
-        assertThatThrownBy(with(Disturbance.CANCELLATION, polling).withMaxRuns(4)::verify)
-                .hasMessageContaining("has not ended");
+        SweepReport.Violation endless = with(Disturbance.CANCELLATION, polling)
+                .withMaxRuns(4)
+                .run()
+                .violations()
+                .get(0);
+        assertThat(endless.problem()).contains("has not ended");
+        assertThatThrownBy(polling.only(endless.replay())::verify).hasMessageContaining(endless.problem());
     }
 
     @Test
@@ -228,5 +239,48 @@ class SweepTest {
                 AT_MOST_ONE_CHARGE);
 
         assertThat(culprits(with(Disturbance.WORKER_CRASH, capturing).run())).containsExactly(Disturbance.WORKER_CRASH);
+    }
+
+    @Test
+    void aTaskCannotCaptureACopyOfAPartThatTheWorldHasGainedLater() {
+        Sweep<Map<String, List<String>>> late = Sweep.of(
+                HashMap::new,
+                (session, accounts) -> {
+                    List<String> charges = accounts.computeIfAbsent("Ada", name -> new ArrayList<>());
+                    session.compute(
+                            "order", Task.call(() -> charges.add("charge")).effect());
+                },
+                (session, accounts) -> assertThat(accounts.get("Ada")).hasSizeLessThan(2));
+
+        assertThatThrownBy(late::verify).hasMessageContaining("captures world[0] as a copy");
+    }
+
+    @Test
+    void parallelRunsGiveTheSameReport() {
+        SweepReport alone = CARELESS.run();
+        SweepReport parallel = CARELESS.withParallelism(4).run();
+
+        assertThat(parallel.trace()).isEqualTo(alone.trace());
+        assertThat(parallel.violations())
+                .isNotEmpty()
+                .hasToString(alone.violations().toString());
+    }
+
+    @Test
+    void aParallelSweepThatStopsClosesAllItsWorlds() {
+        AtomicInteger made = new AtomicInteger();
+        AtomicInteger closed = new AtomicInteger();
+        Sweep<AutoCloseable> failing = Sweep.of(
+                () -> {
+                    if (made.incrementAndGet() == 6) {
+                        throw new IOException("no more worlds");
+                    }
+                    return closed::incrementAndGet;
+                },
+                (session, world) -> session.compute("order", Task.call(() -> 1).effect()),
+                (session, world) -> {});
+
+        assertThatThrownBy(failing.withParallelism(3)::run).hasMessageContaining("no more worlds");
+        assertThat(closed).hasValue(made.get() - 1);
     }
 }

@@ -46,7 +46,10 @@ final class KnownFaults {
     }
 
     private static List<SweepReport.Violation> knownViolationsOf(String name, Sweep<?> sweep, List<Entry> known) {
-        SweepReport report = RUNS.map(runs -> sweep.withMaxRuns(runs).run()).orElseGet(sweep::run);
+        SweepReport report = RUNS.map(runs -> sweep.withMaxRuns(runs)
+                        .withParallelism(Runtime.getRuntime().availableProcessors())
+                        .run())
+                .orElseGet(sweep::run);
         List<SweepReport.Violation> unknown = report.violations().stream()
                 .filter(violation -> known.stream().noneMatch(entry -> entry.covers(violation)))
                 .toList();

@@ -14,8 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a program on a fresh cluster, from its start to the user's check. */
 final class SweepRun {
-    /** An undisturbed run with more points is taken to be endless. */
-    private static final int MOST_POINTS = 200_000;
+    /**
+     * What a run is compared with.
+     *
+     * @param mostPoints a run with more points and waits than this counts as endless
+     */
+    record Expectation(int mostPoints, Optional<Promises> undisturbed) {
+        static final Expectation NONE = new Expectation(200_000, Optional.empty());
+        static final Expectation SHORT = new Expectation(10_000, Optional.empty());
+
+        static Expectation from(Result undisturbed) {
+            return new Expectation(20 * undisturbed.length() + SHORT.mostPoints, Optional.of(undisturbed.promises()));
+        }
+    }
 
     /**
      * What is left of a run.
@@ -30,8 +41,7 @@ final class SweepRun {
             Optional<SweepReport.Violation> violation) {}
 
     private final SweepCase which;
-    private final Optional<Result> undisturbed;
-    private final int mostPoints;
+    private final Expectation expected;
     private final InlineCluster cluster;
     private final Story story;
     private final Programs programs;
@@ -43,11 +53,10 @@ final class SweepRun {
     private @Nullable String problem;
     private @Nullable Throwable cause;
 
-    SweepRun(SweepCase which, Subject subject, InlineCluster cluster, Optional<Result> undisturbed) {
+    SweepRun(SweepCase which, Subject subject, InlineCluster cluster, Expectation expected) {
         this.which = which;
-        this.undisturbed = undisturbed;
+        this.expected = expected;
         this.cluster = cluster;
-        this.mostPoints = undisturbed.map(first -> 20 * first.length() + 10_000).orElse(MOST_POINTS);
         this.story = new Story(cluster.loop());
         this.programs = new Programs(cluster, subject, story, this::onProgress);
         this.disturber = new Disturber(cluster, programs, story, this::onProgress);
@@ -76,7 +85,7 @@ final class SweepRun {
                     null);
         }
         if (!disturber.mayChangeOutcome()) {
-            undisturbed.ifPresent(first -> promises.compareTokens(first.promises()));
+            expected.undisturbed().ifPresent(promises::compareTokens);
         }
         if (problem == null) {
             programs.start("the check", Subject.Part.CHECK);
@@ -105,13 +114,13 @@ final class SweepRun {
             awaited = new CompletableFuture<>();
         } while (cluster.drive(awaited, EventLoop.FOREVER) && !done.getAsBoolean() && !isEndless());
         if (isEndless()) {
-            fail("the run has not ended after " + mostPoints + " points and waits", null);
+            fail("the run has not ended after " + expected.mostPoints() + " points and waits", null);
         }
         programs.anyRunning().ifPresent(name -> fail(name + " never ends: " + cluster.describeWaits(), null));
     }
 
     private boolean isEndless() {
-        return counter.length() > mostPoints;
+        return counter.length() > expected.mostPoints();
     }
 
     private void onProgress() {

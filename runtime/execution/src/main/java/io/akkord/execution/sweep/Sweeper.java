@@ -1,11 +1,7 @@
 package io.akkord.execution.sweep;
 
-import io.akkord.api.AkkordException;
 import io.akkord.api.Disturbance;
 import io.akkord.api.SweepReport;
-import io.akkord.execution.inline.InlineCluster;
-import io.akkord.execution.inline.InlineCodecs;
-import io.akkord.execution.loop.EventLoop;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,11 +10,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -28,26 +22,20 @@ public final class Sweeper {
     /** One run in this many has a second disturbance. */
     private static final int RUNS_FOR_A_PAIR = 5;
 
-    private final Supplier<Subject> subjects;
-    private final ClassLoader loader;
-    private final InlineCodecs codecs;
-    private final int workers;
+    private final RunPool pool;
     private final List<SweepReport.Violation> violations = new ArrayList<>();
     private final CRC32C trace = new CRC32C();
     private int runs;
     private int excused;
 
-    public Sweeper(Supplier<Subject> subjects, ClassLoader loader, InlineCodecs codecs, int workers) {
-        this.loader = loader;
-        this.subjects = subjects;
-        this.codecs = codecs;
-        this.workers = workers;
+    public Sweeper(RunPool pool) {
+        this.pool = pool;
     }
 
     /** Tries each disturbance at each point, and then some pairs. If that needs too many runs, it takes a sample. */
     public SweepReport sweep(long seed, Set<Disturbance> disturbances, int mostRuns) {
         SweepCase plain = new SweepCase(seed, List.of());
-        SweepRun.Result first = run(plain, Optional.empty());
+        SweepRun.Result first = count(pool.run(plain, SweepRun.Expectation.NONE));
         if (first.violation().isPresent()) {
             return report(first);
         }
@@ -58,11 +46,13 @@ public final class Sweeper {
                 : sample(all, first.points(), mostRuns - 1 - mostRuns / RUNS_FOR_A_PAIR, random);
         List<SweepCase> pairs = new ArrayList<>();
         List<SweepCase> deploysInOutages = new ArrayList<>();
-        for (SweepCase.Injection single : singles) {
-            SweepRun.Result result = run(plain.and(single), Optional.of(first));
+        SweepRun.Expectation expected = SweepRun.Expectation.from(first);
+        pool.runAll(singles.stream().map(plain::and).toList(), expected, (which, result) -> {
+            count(result);
+            SweepCase.Injection single = which.injections().get(0);
             List<SweepCase.Injection> later = injections(result.points(), single.point(), disturbances);
             if (result.violation().isEmpty() && !later.isEmpty()) {
-                pairs.add(plain.and(single).and(later.get(random.nextInt(later.size()))));
+                pairs.add(which.and(later.get(random.nextInt(later.size()))));
                 // Without an outage, the old version often finishes its write before the new one takes over.
                 if (single.disturbance() == Disturbance.DEPLOY
                         && disturbances.contains(Disturbance.OUTAGE)
@@ -71,22 +61,25 @@ public final class Sweeper {
                             .and(new SweepCase.Injection(Disturbance.DEPLOY, single.point() + 1)));
                 }
             }
-        }
+        });
         Collections.shuffle(pairs, random);
-        Stream.concat(deploysInOutages.stream().limit((mostRuns - runs) / 2), pairs.stream())
+        List<SweepCase> chosen = Stream.concat(deploysInOutages.stream().limit((mostRuns - runs) / 2), pairs.stream())
                 .limit(mostRuns - runs)
-                .forEach(pair -> run(pair, Optional.of(first)));
+                .toList();
+        pool.runAll(chosen, expected, (which, result) -> count(result));
         return report(first);
     }
 
     /** Repeats one run. The undisturbed run, with which it is compared, comes later, so that breakpoints are first hit in this one. */
     public SweepReport repeat(SweepCase which) {
-        SweepRun.Result alone = run(which, Optional.empty());
-        if (alone.violation().isPresent()) {
-            return report(alone);
+        SweepRun.Result alone = pool.run(which, SweepRun.Expectation.SHORT);
+        if (alone.violation().isPresent() && alone.length() <= SweepRun.Expectation.SHORT.mostPoints()) {
+            return report(count(alone));
         }
-        SweepRun.Result first = run(new SweepCase(which.seed(), List.of()), Optional.empty());
-        run(which, Optional.of(first));
+        SweepRun.Result first = count(pool.run(new SweepCase(which.seed(), List.of()), SweepRun.Expectation.NONE));
+        if (first.violation().isEmpty()) {
+            count(pool.run(which, SweepRun.Expectation.from(first)));
+        }
         return report(first);
     }
 
@@ -144,22 +137,12 @@ public final class Sweeper {
                 .toList();
     }
 
-    private SweepRun.Result run(SweepCase which, Optional<SweepRun.Result> undisturbed) {
+    private SweepRun.Result count(SweepRun.Result result) {
         runs++;
-        try (Subject subject = subjects.get();
-                InlineCluster cluster =
-                        new InlineCluster(EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), loader, codecs, true)) {
-            cluster.useWorkers(workers);
-            cluster.useSeed(which.seed());
-            SweepRun.Result result = new SweepRun(which, subject, cluster, undisturbed).run();
-            result.points()
-                    .forEach(point -> trace.update((point.node() + point.when()).getBytes(StandardCharsets.UTF_8)));
-            result.violation().ifPresent(violations::add);
-            excused += result.isExcused() ? 1 : 0;
-            return result;
-        } catch (RuntimeException e) {
-            throw new AkkordException("the sweep has stopped in the run \"" + which + "\": " + e, e);
-        }
+        result.points().forEach(point -> trace.update((point.node() + point.when()).getBytes(StandardCharsets.UTF_8)));
+        result.violation().ifPresent(violations::add);
+        excused += result.isExcused() ? 1 : 0;
+        return result;
     }
 
     private SweepReport report(SweepRun.Result first) {

@@ -35,7 +35,12 @@ public final class SweepCommand implements Callable<Integer> {
             names = "--rounds",
             description =
                     "Repeats the whole sweep, and reports the last round. The first ones warm up the JVM. Default: ${DEFAULT-VALUE}.")
-    private int rounds = 1;
+    private int rounds = 2;
+
+    @Option(
+            names = "--parallelism",
+            description = "Sets the number of runs at a time. Default: the number of processors.")
+    private int parallelism = Runtime.getRuntime().availableProcessors();
 
     @Option(names = "--json", description = "Prints the result as one JSON object.")
     private boolean json;
@@ -62,6 +67,7 @@ public final class SweepCommand implements Callable<Integer> {
                                 .put("violations", report.violations().size())
                                 .put("seed", seed)
                                 .put("trace", report.trace())
+                                .put("parallelism", parallelism)
                                 .put("runsPerSecond", runsPerSecond)
                                 .put("report", report.toString())
                         : report);
@@ -71,7 +77,8 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     private Sweep<Providers> configured() {
-        Sweep<Providers> sweep = Holiday.sweep(bug).withSeed(seed);
+        Options.requireAtLeast("--parallelism", parallelism, 1);
+        Sweep<Providers> sweep = Holiday.sweep(bug).withSeed(seed).withParallelism(parallelism);
         try {
             return only == null ? sweep : sweep.only(only);
         } catch (IllegalArgumentException e) {
