@@ -42,7 +42,7 @@ public final class Subscriptions {
         if (subscribed != null) {
             local.subscribers = null;
             news = true;
-            graph.dirty = true;
+            graph.markDirty();
             byte[] small = port.smallResult(graph.id, local.task);
             subscribed.forEach(outbox -> {
                 graph.stir(outbox);
@@ -67,6 +67,6 @@ public final class Subscriptions {
     }
 
     public void flush(WorkerGraph graph) {
-        graph.drainPeers(outbox -> outbox.drain(graph.id).forEach(message -> port.toPeer(outbox.workerId, message)));
+        graph.drainPeers(outbox -> outbox.drain(graph).forEach(message -> port.toPeer(outbox.workerId, message)));
     }
 }
