@@ -51,7 +51,7 @@ final class OneWorker {
     /** Ids of workers that do not answer. */
     final Set<String> unreachable = new HashSet<>();
 
-    byte @Nullable [] smallResult;
+    byte[] smallResult;
     boolean paused;
     boolean counted = true;
 
