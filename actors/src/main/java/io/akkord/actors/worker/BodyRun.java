@@ -203,7 +203,7 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
     private Encoded compute(TaskRow task) throws Throwable {
         Encoded result = execution.compute(task);
         if (share == null || result.size() >= ResultStore.SMALL_BYTES) {
-            host.results().put(task.graphId(), task.task(), result.value(), result.size(), result.files());
+            execution.results().put(task.graphId(), task.task(), result.value(), result.size(), result.files());
         }
         if (share != null) {
             unkept = result.value();
@@ -223,7 +223,7 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
         if (outcome.size() < ResultStore.SMALL_BYTES) {
             // It has succeeded only once its result is kept.
             untold = null;
-            host.results().putSmall(row().graphId(), row().task(), result, outcome.size());
+            execution.results().putSmall(row().graphId(), row().task(), result, outcome.size());
             untold = outcome;
         }
         return false;

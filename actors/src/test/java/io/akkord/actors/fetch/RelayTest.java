@@ -82,8 +82,8 @@ class RelayTest {
         }
 
         CompletableFuture<Boolean> gets(Model expected, Worker holder) {
-            FetchTarget target = new FetchTarget(
-                    "g", codec, store, checkpoints, TaskEnvironment.current(), new TransferTally(), () -> false);
+            FetchTarget target =
+                    new FetchTarget("g", codec, store, checkpoints, TaskEnvironment.current(), new TransferTally());
             WorkerAddress address = new WorkerAddress(0, holder.id, 0, "", HOST, holder.server.port());
             return new ResultArrival(target, 0)
                     .fetch(client, address, new Relay(id, HOST, server.port()))

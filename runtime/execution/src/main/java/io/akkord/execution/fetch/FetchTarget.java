@@ -6,8 +6,6 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.value.ValueCodec;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** What a worker provides for receiving the inputs of one graph. */
 public record FetchTarget(
@@ -16,15 +14,7 @@ public record FetchTarget(
         ResultStore results,
         CheckpointStore checkpoints,
         TaskEnvironment environment,
-        TransferListener transfers,
-        BooleanSupplier isDropped) {
-
-    /** Changes the result store, unless the worker has dropped the graph since the fetch began. */
-    void keep(Consumer<ResultStore> change) {
-        if (!isDropped.getAsBoolean()) {
-            change.accept(results);
-        }
-    }
+        TransferListener transfers) {
 
     /** The same intake, whose blobs go to the worker's scratch folder and into these holds. */
     <T> Intake<T> into(Holds holds, Intake<T> intake) {

@@ -54,7 +54,7 @@ public final class PartsArrival {
 
     public void keep(List<ReceivedPart> values, int position) {
         StoredParts store = target.results().parts();
-        for (int i = 0; i < values.size() && !target.isDropped().getAsBoolean(); i++) {
+        for (int i = 0; i < values.size(); i++) {
             store.put(graph, tasks[position], parts[position][i], values.get(i));
             bytes.addAndGet(values.get(i).size());
         }

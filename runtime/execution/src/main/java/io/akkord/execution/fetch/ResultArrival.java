@@ -59,7 +59,7 @@ public final class ResultArrival implements AutoCloseable {
 
     private long delivered(RelayRequest.Delivery delivery, WorkerAddress holder, Relay self) {
         if (delivery.isOffered()) {
-            target.keep(store -> store.relayCopies().offer(graph, task));
+            target.results().relayCopies().offer(graph, task);
         }
         Relay relay = delivery.relay();
         return self.equals(relay)
@@ -124,20 +124,18 @@ public final class ResultArrival implements AutoCloseable {
     }
 
     private long keep(Intake.Taken taken) {
-        target.keep(store -> store.putDecoded(graph, task, taken.value(), taken.size(), holds.files()));
+        target.results().putDecoded(graph, task, taken.value(), taken.size(), holds.files());
         return taken.size();
     }
 
     private long keep(byte[] bytes) {
-        target.keep(store -> store.putEncoded(graph, task, bytes));
+        target.results().putEncoded(graph, task, bytes);
         return bytes.length;
     }
 
     private long keep(Blob bytes) {
         try {
-            if (!target.isDropped().getAsBoolean()) {
-                target.results().putSpilled(graph, task, new EncodedSource(bytes.size(), bytes::open).toSend());
-            }
+            target.results().putSpilled(graph, task, new EncodedSource(bytes.size(), bytes::open).toSend());
             return bytes.size();
         } catch (IOException e) {
             return keepFailure(e);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,9 +41,11 @@ public final class ResultStore implements AutoCloseable {
     private final @Nullable SpillDirectory directory;
     private final Spiller spiller;
     private final long memoryLimit;
-    private final Map<String, GraphResults> graphs = new ConcurrentHashMap<>();
-    private final RelayCopies relayCopies = new RelayCopies(this);
-    private final Object[] stripes = new Object[STRIPES];
+    private final Map<String, GraphResults> graphs;
+    private final RelayCopies relayCopies;
+    private final Object[] stripes;
+
+    private final BooleanSupplier isOutdated;
 
     /**
      * An empty store; deletes spilled results that an earlier process left.
@@ -71,9 +74,40 @@ public final class ResultStore implements AutoCloseable {
         this.memoryLimit = memoryLimit;
         this.directory = directory;
         this.spiller = new Spiller(decoders, directory, memoryLimit);
+        this.graphs = new ConcurrentHashMap<>();
+        this.relayCopies = new RelayCopies(this);
+        this.isOutdated = () -> false;
+        this.stripes = new Object[STRIPES];
         for (int i = 0; i < STRIPES; i++) {
             stripes[i] = new Object();
         }
+    }
+
+    private ResultStore(ResultStore shared, BooleanSupplier isOutdated) {
+        this.decoders = shared.decoders;
+        this.memoryLimit = shared.memoryLimit;
+        this.directory = shared.directory;
+        this.spiller = shared.spiller;
+        this.graphs = shared.graphs;
+        this.relayCopies = shared.relayCopies;
+        this.stripes = shared.stripes;
+        this.isOutdated = isOutdated;
+    }
+
+    /**
+     * Returns a view for a writer whose graph may be closed and begin anew, with other code, while it writes.
+     *
+     * @param isWriterOutdated must hold from before {@link #closeGraph}; the view then discards all that it is given
+     */
+    public ResultStore discardingIf(BooleanSupplier isWriterOutdated) {
+        return new ResultStore(this, isWriterOutdated);
+    }
+
+    /** The check follows the lookup, so that an outdated writer never gets the results of a later beginning. */
+    GraphResults resultsToAddTo(String graph) {
+        GraphResults results =
+                graphs.computeIfAbsent(graph, id -> isOutdated.getAsBoolean() ? null : new GraphResults());
+        return results == null || isOutdated.getAsBoolean() ? new GraphResults() : results;
     }
 
     /**
@@ -126,7 +160,7 @@ public final class ResultStore implements AutoCloseable {
     }
 
     private void keep(String graph, int task, HeldResult held) {
-        GraphResults results = graphs.computeIfAbsent(graph, id -> new GraphResults());
+        GraphResults results = resultsToAddTo(graph);
         HeldResult before = results.put(task, held);
         if (before != null) {
             before.release();

@@ -40,7 +40,7 @@ public final class StoredParts {
 
     /** Keeps the copy of a part, unless there is one; may spill in this thread. */
     public void put(String graph, int task, int part, ReceivedPart received) {
-        GraphResults results = graphs.computeIfAbsent(graph, id -> new GraphResults());
+        GraphResults results = store.resultsToAddTo(graph);
         HeldResult copy = hold(graph, received);
         if (results.parts.putIfAbsent(key(task, part), copy) != null || graphs.get(graph) != results) {
             copy.release();

@@ -163,11 +163,10 @@ final class InputFetches {
         return new FetchTarget(
                 graph,
                 worker.codec(graph),
-                worker.results(),
+                worker.results().discardingIf(dropFlag(graph)::get),
                 worker.checkpoints(),
                 worker.environment(),
-                worker.transfers(),
-                dropFlag(graph)::get);
+                worker.transfers());
     }
 
     private AtomicBoolean dropFlag(String graph) {

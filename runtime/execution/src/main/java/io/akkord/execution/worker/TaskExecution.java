@@ -7,6 +7,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.call.TracedBody;
+import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import java.util.concurrent.CancellationException;
@@ -21,6 +22,7 @@ public final class TaskExecution {
     private final TaskCarrier carrier;
     private final TaskCalls calls;
     private final ResultEncoder encoder;
+    private final ResultStore results;
     private final Holds blobs = new Holds();
     private volatile boolean isPastDeadline;
     private volatile boolean isRecalled;
@@ -37,6 +39,8 @@ public final class TaskExecution {
         this.carrier = carrier;
         this.calls = new TaskCalls(worker, carrier);
         this.encoder = new ResultEncoder(worker, this::beginStoring, this::settle);
+        this.results = worker.results()
+                .discardingIf(() -> worker.bodies(carrier.row().graphId()).orElse(null) != startedWith);
     }
 
     /** Gives this thread the session and the environment that {@link #compute} needs, until the binding is closed. */
@@ -99,6 +103,11 @@ public final class TaskExecution {
 
     public void releaseBlobs() {
         blobs.close();
+    }
+
+    /** Returns where to keep the result of the task that was computed last. */
+    public ResultStore results() {
+        return results;
     }
 
     /** From here on the task cannot be given up, because another try must not meet a result that still becomes visible. */

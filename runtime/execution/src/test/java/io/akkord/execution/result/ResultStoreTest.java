@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -351,5 +352,20 @@ class ResultStoreTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("damaged");
         assertThat(store.contains(GRAPH, 1)).isFalse();
+    }
+
+    @Test
+    void aResultThatWasStillBeingWrittenWhenItsGraphBeganAnewIsDiscarded() throws IOException {
+        AtomicBoolean isOutdated = new AtomicBoolean();
+        EncodedValue old = EncodedValue.of(codec.encode("old", "a result"));
+        store.discardingIf(isOutdated::get).putSpilled(GRAPH, 1, new EncodedValue(old.size(), stream -> {
+            isOutdated.set(true);
+            store.closeGraph(GRAPH);
+            put(1, "new");
+            return old.content().writeTo(stream);
+        }));
+
+        assertThat(get(1)).isEqualTo("new");
+        assertThat(store.spilledBytes()).isZero();
     }
 }

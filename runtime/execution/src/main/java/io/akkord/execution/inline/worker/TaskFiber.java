@@ -71,7 +71,7 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
         try (TaskEnvironment.Binding bound = execution.bind(environment)) {
             worker.locked(this::begin);
             ResultEncoder.Encoded result = execution.compute(row);
-            worker.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());
+            execution.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());
             hasSucceeded = true;
             return () -> worker.core().succeeded(row, result.outcome(startMillis * 1000, usedNanos(), 0));
         } catch (SuspendedException unwound) {
