@@ -199,8 +199,9 @@
          Verifying the same classes in every JVM takes a quarter of its start; UserProjectsTest and GuidesTest verify them.
          Only a JVM for Linux knows the option for huge pages. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m
-      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -XX:+UnlockDiagnosticVMOptions ${test.verification}
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm>
+    <test.verification>-XX:-BytecodeVerificationRemote</test.verification>
     <!-- Tags of the tests that are not in the first tier. CONTRIBUTING.md describes the tiers. -->
     <excludedGroups>system,kubernetes,release</excludedGroups>
 
