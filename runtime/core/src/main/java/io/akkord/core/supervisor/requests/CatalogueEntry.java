@@ -167,9 +167,12 @@ public final class CatalogueEntry {
         return Math.max(usedMillis, scheduler.endedMillis());
     }
 
-    /** These events have ended the graph. If they have submitted it too, the catalogue must hear of it in order to prune it. */
+    /** These events have ended the graph. If that happens before it was entered, the catalogue must still hear of it to prune it. */
     public void ended(List<GraphEvent> events) {
-        if (!entered && !id.isTransient() && events.stream().anyMatch(GraphEvent.GraphSubmitted.class::isInstance)) {
+        if (!isEntered()
+                && !id.isTransient()
+                && scheduler.isSubmitted()
+                && events.stream().anyMatch(GraphEvent.GraphCompleted.class::isInstance)) {
             catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
         }
         leave();

@@ -200,4 +200,14 @@ class SupervisorTest {
 
         assertThat(host.journal).hasSize(events);
     }
+
+    @Test
+    void aGraphThatEndsAfterARestartWithoutAnEntryIsEnteredSoThatItIsPruned() {
+        startAfter(bench -> {});
+        ask(client -> new GraphCommand.CancelGraph("not needed", client));
+
+        assertThat(host.toldCatalogue)
+                .extracting(command -> command.getClass().getSimpleName())
+                .containsSubsequence("EnterGraph", "LeaveGraph");
+    }
 }
