@@ -39,4 +39,9 @@ class FoundBySeedsTest {
     void whatRunsAgainToBeDurableForAReturnedEffectIsNoCostOfLeaving() {
         assertThat(new Soak(FaultSet.LEAVING).run(1500).violation()).isEmpty();
     }
+
+    @Test
+    void aPureResultIsStillReadAgainAfterAnotherResultWasDeclaredLost() {
+        assertThat(new Soak(FaultSet.ALL).run(4237).violation()).isEmpty();
+    }
 }

@@ -8,6 +8,7 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class UnreadableResults {
                 reports.irreplaceable(task, failure);
             }
         }
-        reads.clear();
+        reads.keySet().removeIf(read -> Arrays.stream(lost).anyMatch(task -> task == read.task()));
         return Optional.empty();
     }
 
