@@ -39,8 +39,7 @@ public final class TaskExecution {
         this.carrier = carrier;
         this.calls = new TaskCalls(worker, carrier);
         this.encoder = new ResultEncoder(worker, this::beginStoring, this::settle);
-        this.results = worker.results()
-                .discardingIf(() -> worker.bodies(carrier.row().graphId()).orElse(null) != startedWith);
+        this.results = worker.results().discardingIf(this::isOutdated);
     }
 
     /** Gives this thread the session and the environment that {@link #compute} needs, until the binding is closed. */
@@ -112,15 +111,15 @@ public final class TaskExecution {
 
     /** From here on the task cannot be given up, because another try must not meet a result that still becomes visible. */
     private synchronized void settle() {
-        if (isGivenUp || hasGraphBegunAnew()) {
+        if (isGivenUp || isOutdated()) {
             throw new CancellationException("the result is no longer needed");
         }
         isSettled = true;
     }
 
-    /** The result of replaced code must not overwrite that of the new code. */
-    private boolean hasGraphBegunAnew() {
-        return worker.bodies(carrier.row().graphId()).orElse(startedWith) != startedWith;
+    /** Once this worker has dropped the graph, other code may have run the task, and its result must not be overwritten. */
+    private boolean isOutdated() {
+        return worker.bodies(carrier.row().graphId()).orElse(null) != startedWith;
     }
 
     private synchronized void beginStoring() {

@@ -328,6 +328,21 @@ class InlineWorkerTest implements InlineWorker.Host {
         assertThat(first.result(0)).isEqualTo(2);
     }
 
+    static String largeAndSlowToStop() throws InterruptedException {
+        return slowToStop() + large();
+    }
+
+    @Test
+    void aBodyThatEndsLateDoesNotOverwriteTheResultThatAnotherWorkerHasStoredForTheNewCode()
+            throws InterruptedException {
+        onThread = true;
+        first.run(0, InlineWorkerTest::largeAndSlowToStop, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
+        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0));
+        new Link(1).run(0, InlineWorkerTest::large, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
+        passAnHour();
+        assertThat(network.store().read(new GraphId("g"), 0).map(CODEC::decode)).contains(large());
+    }
+
     @Test
     void aKilledWorkerReportsNothingAndLosesItsLease() throws InterruptedException {
         onThread = true;
