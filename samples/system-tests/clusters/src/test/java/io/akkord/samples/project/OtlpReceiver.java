@@ -22,19 +22,23 @@ final class OtlpReceiver implements AutoCloseable {
     record Span(String trace, String id, String parent, String name) {}
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    private final BlockingQueue<Span> arriving = new LinkedBlockingQueue<>();
+
+    /** Requests are taken whole, because the spans within one are not in the order in which they ended. */
+    private final BlockingQueue<List<Span>> arriving = new LinkedBlockingQueue<>();
+
     private final List<Span> spans = new ArrayList<>();
 
     OtlpReceiver() throws IOException {
         server.createContext("/v1/traces", exchange -> {
-            fields(ByteString.readFrom(exchange.getRequestBody()), 1)
+            arriving.add(fields(ByteString.readFrom(exchange.getRequestBody()), 1)
                     .flatMap(resource -> fields(resource, 2))
                     .flatMap(scope -> fields(scope, 2))
-                    .forEach(span -> arriving.add(new Span(
+                    .map(span -> new Span(
                             hex(span, 1),
                             hex(span, 2),
                             hex(span, 4),
-                            field(span, 5).toStringUtf8())));
+                            field(span, 5).toStringUtf8()))
+                    .toList());
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
@@ -48,9 +52,9 @@ final class OtlpReceiver implements AutoCloseable {
     /** Waits for spans of these names, and returns all that have arrived by then. */
     List<Span> await(String... names) throws InterruptedException {
         while (!spans.stream().map(Span::name).toList().containsAll(List.of(names))) {
-            Span next = arriving.poll(1, TimeUnit.MINUTES);
+            List<Span> next = arriving.poll(1, TimeUnit.MINUTES);
             assertThat(next).as("%s among %s", List.of(names), spans).isNotNull();
-            spans.add(next);
+            spans.addAll(next);
         }
         return List.copyOf(spans);
     }

@@ -36,7 +36,12 @@ final class TracedServiceTest {
                 assertThat(post(service, "/pay")).isEqualTo(trace + " " + trace);
 
                 List<Span> spans = receiver
-                        .await("task Orders.fulfil", "task Orders.ship", "graph Orders.ship", "graph Orders.fulfil")
+                        .await(
+                                "task Orders.fulfil",
+                                "submit Orders.ship",
+                                "task Orders.ship",
+                                "graph Orders.ship",
+                                "graph Orders.fulfil")
                         .stream()
                         .filter(span -> !span.name().equals(OTHER_REQUEST))
                         .toList();
