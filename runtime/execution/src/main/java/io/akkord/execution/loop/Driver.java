@@ -73,7 +73,9 @@ final class Driver {
             if (mode == Mode.SLEEP && outer != null && outer.wantsThread()) {
                 // It fails every later call too, so that no catch or retry of the program can hide it.
                 loop.refusal = new IllegalStateException(
-                        "a task calls TestSession.sleep through an interface or reflection, so it holds the test's thread and would delay other work; start the session with withSeed(1), which gives every task a thread");
+                        "a task that calls TestSession.sleep holds the test's thread and would delay other work. Either it"
+                                + " sleeps behind an interface or reflection, or too many methods are already waiting on"
+                                + " threads. Start the session with withSeed(1), which gives every task a thread");
                 return false;
             }
             long before = loop.wallMillis();

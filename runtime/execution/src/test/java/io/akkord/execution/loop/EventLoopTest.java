@@ -3,6 +3,11 @@ package io.akkord.execution.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
 import io.akkord.api.EffectToken;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 @Timeout(60)
 class EventLoopTest {
@@ -274,5 +281,32 @@ class EventLoopTest {
                 .limit(4)
                 .toList()
                 .forEach(CompletableFuture::join);
+    }
+
+    @Test
+    @Tag("release")
+    void aFiberThatWaitsOutsideTheLoopForTenSecondsIsLoggedWithItsStack() {
+        CompletableFuture<ILoggingEvent> warning = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                warning.complete(event);
+            }
+        };
+        appender.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(ThreadFiber.class);
+        logger.setLevel(Level.WARN);
+        logger.addAppender(appender);
+        try {
+            start(true, warning::join);
+            loop.settle();
+        } finally {
+            logger.detachAppender(appender);
+            logger.setLevel(null);
+        }
+
+        assertThat(warning.join().getFormattedMessage()).startsWith("code on one has waited outside Akkord");
+        assertThat(ThrowableProxyUtil.asString(warning.join().getThrowableProxy()))
+                .contains("CompletableFuture.join");
     }
 }
