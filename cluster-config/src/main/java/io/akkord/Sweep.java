@@ -170,7 +170,7 @@ public final class Sweep<W> {
                 || (each == Disturbance.DEPLOY && !parts.containsKey(Subject.Part.NEXT_VERSION))
                 || (each == Disturbance.READER && !parts.containsKey(Subject.Part.READER)));
         Sweeper sweeper = new Sweeper(new RunPool(
-                Stream.generate(this::newSlot)
+                Stream.generate(this::newRunner)
                         .limit(Math.min(parallelism, maxRuns))
                         .toList(),
                 CODECS,
@@ -178,9 +178,9 @@ public final class Sweep<W> {
         return only.map(sweeper::repeat).orElseGet(() -> sweeper.sweep(seed, enabled, maxRuns));
     }
 
-    private RunPool.Slot newSlot() {
+    private RunPool.Runner newRunner() {
         NamedInstances instances = new NamedInstances();
-        return new RunPool.Slot(
+        return new RunPool.Runner(
                 () -> new SweptWorld<>(worlds, parts, instances), ProgramClasses.ofThisThread(instances));
     }
 

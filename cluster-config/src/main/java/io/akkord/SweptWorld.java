@@ -4,10 +4,12 @@ import io.akkord.api.AkkordException;
 import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.loop.LoopProcess;
+import io.akkord.execution.sweep.CapturedCopies;
 import io.akkord.execution.sweep.Subject;
 import io.akkord.execution.sweep.WorldParts;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** The fake world of one run of a {@link Sweep}, with the code that uses it. */
@@ -16,6 +18,7 @@ final class SweptWorld<W> implements Subject {
     private final NamedInstances instances;
     private final W world;
     private final Map<String, Object> registered;
+    private final CapturedCopies copies;
 
     SweptWorld(Callable<W> worlds, Map<Part, Sweep.Program<W>> parts, NamedInstances instances) {
         this.instances = instances;
@@ -26,7 +29,8 @@ final class SweptWorld<W> implements Subject {
             throw new AkkordException("the world cannot be created: " + e, e);
         }
         this.registered = WorldParts.of(world);
-        instances.refuseCopies(captured -> WorldParts.objectionToCopy(world, captured));
+        this.copies = new CapturedCopies(world);
+        instances.refuseCopies(copies::objectionTo);
         forgetInstances();
     }
 
@@ -43,6 +47,11 @@ final class SweptWorld<W> implements Subject {
     public void forgetInstances() {
         instances.clear();
         registered.forEach(instances::add);
+    }
+
+    @Override
+    public Optional<String> copyProblem() {
+        return copies.problem();
     }
 
     @Override

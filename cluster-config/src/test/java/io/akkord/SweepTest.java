@@ -3,6 +3,7 @@ package io.akkord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.AkkordException;
 import io.akkord.api.Disturbance;
 import io.akkord.api.EffectToken;
 import io.akkord.api.RetryPolicy;
@@ -68,7 +69,7 @@ class SweepTest {
                 .collect(Collectors.toSet());
     }
 
-    private static Sweep<Bank> with(Disturbance only, Sweep<Bank> sweep) {
+    private static <W> Sweep<W> with(Disturbance only, Sweep<W> sweep) {
         return sweep.without(EnumSet.complementOf(EnumSet.of(only)).toArray(Disturbance[]::new));
     }
 
@@ -253,6 +254,53 @@ class SweepTest {
                 (session, accounts) -> assertThat(accounts.get("Ada")).hasSizeLessThan(2));
 
         assertThatThrownBy(late::verify).hasMessageContaining("captures world[0] as a copy");
+    }
+
+    @Test
+    void aCopyThatOnlyADisturbedRunCapturesIsNotExcused() {
+        Sweep<Map<String, List<String>>> compensating = Sweep.of(
+                HashMap::new,
+                (session, accounts) -> {
+                    try {
+                        session.compute("order", Task.call(() -> 1).effect());
+                    } catch (AkkordException cancelled) {
+                        List<String> refunds = accounts.computeIfAbsent("Ada", name -> new ArrayList<>());
+                        session.compute(
+                                "refund", Task.call(() -> refunds.add("refund")).effect());
+                    }
+                },
+                (session, accounts) -> {});
+
+        assertThatThrownBy(with(Disturbance.CANCELLATION, compensating)::verify)
+                .hasMessageContainingAll("cancel", "captures world[0] as a copy");
+    }
+
+    @Test
+    void aCopyOfAnObjectThatJoinsTheWorldAfterItsCaptureIsAViolation() {
+        Sweep<Map<String, List<String>>> joining = Sweep.of(
+                HashMap::new,
+                (session, accounts) -> {
+                    List<String> charges = new ArrayList<>();
+                    session.compute(
+                            "order", Task.call(() -> charges.add("charge")).effect());
+                    accounts.put("Ada", charges);
+                },
+                (session, accounts) -> assertThat(accounts.get("Ada")).hasSizeLessThan(2));
+
+        assertThatThrownBy(joining::verify).hasMessageContaining("captures world[0] as a copy");
+    }
+
+    @Test
+    void aTaskThatCapturesAKeyOfTheWorldChangesThatKeyAndNoCopy() {
+        Sweep<Map<Bank, String>> keyed = Sweep.of(
+                () -> Map.of(new Bank(), "Ada"),
+                (session, owners) -> {
+                    Bank bank = owners.keySet().iterator().next();
+                    session.compute("order", Task.call(bank::chargeCarelessly).effect());
+                },
+                (session, owners) -> assertThat(owners.keySet()).allMatch(bank -> bank.attempts < 2));
+
+        assertThat(culprits(with(Disturbance.WORKER_CRASH, keyed).run())).containsExactly(Disturbance.WORKER_CRASH);
     }
 
     @Test

@@ -23,34 +23,34 @@ public final class RunPool {
     /** Each thread may be this many runs ahead of the oldest unfinished one. */
     private static final int AHEAD = 8;
 
-    /** What a run uses alone while it lasts. Later runs reuse the loader, because class lookups are cached by it. */
-    public record Slot(Supplier<Subject> subjects, ClassLoader loader) {}
+    /** Serves one run at a time. Later runs reuse its loader, because class lookups are cached by it. */
+    public record Runner(Supplier<Subject> subjects, ClassLoader loader) {}
 
-    private final Queue<Slot> free;
+    private final Queue<Runner> free;
     private final int parallelism;
     private final InlineCodecs codecs;
     private final int workers;
 
-    public RunPool(List<Slot> slots, InlineCodecs codecs, int workers) {
-        this.free = new ConcurrentLinkedQueue<>(slots);
-        this.parallelism = slots.size();
+    public RunPool(List<Runner> runners, InlineCodecs codecs, int workers) {
+        this.free = new ConcurrentLinkedQueue<>(runners);
+        this.parallelism = runners.size();
         this.codecs = codecs;
         this.workers = workers;
     }
 
     /** Carries out one run in the calling thread. */
     SweepRun.Result run(SweepCase which, SweepRun.Expectation expected) {
-        Slot slot = free.remove();
-        try (Subject subject = slot.subjects().get();
+        Runner runner = free.remove();
+        try (Subject subject = runner.subjects().get();
                 InlineCluster cluster = new InlineCluster(
-                        EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), slot.loader(), codecs, true)) {
+                        EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), runner.loader(), codecs, true)) {
             cluster.useWorkers(workers);
             cluster.useSeed(which.seed());
             return new SweepRun(which, subject, cluster, expected).run();
         } catch (RuntimeException e) {
             throw new AkkordException("the sweep has stopped in the run \"" + which + "\": " + e, e);
         } finally {
-            free.add(slot);
+            free.add(runner);
         }
     }
 

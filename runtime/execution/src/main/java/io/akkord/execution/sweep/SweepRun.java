@@ -42,6 +42,7 @@ final class SweepRun {
 
     private final SweepCase which;
     private final Expectation expected;
+    private final Subject subject;
     private final InlineCluster cluster;
     private final Story story;
     private final Programs programs;
@@ -56,6 +57,7 @@ final class SweepRun {
     SweepRun(SweepCase which, Subject subject, InlineCluster cluster, Expectation expected) {
         this.which = which;
         this.expected = expected;
+        this.subject = subject;
         this.cluster = cluster;
         this.story = new Story(cluster.loop());
         this.programs = new Programs(cluster, subject, story, this::onProgress);
@@ -75,6 +77,7 @@ final class SweepRun {
         List<Point> points = List.copyOf(counter.points());
 
         judgeExceptions();
+        subject.copyProblem().ifPresent(text -> fail(text, null));
         // A program that has failed may not have sent the signals for which its graphs wait.
         if (programs.thrown().isEmpty() && !cluster.unfinished().finite().isEmpty()) {
             fail("a graph never ends: " + cluster.describeWaits(), null);

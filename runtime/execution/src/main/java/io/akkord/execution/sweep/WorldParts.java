@@ -57,26 +57,30 @@ public final class WorldParts {
         return byPath;
     }
 
-    /** Explains why an object must not be copied, if it is or contains a mutable object that the world holds now. */
-    public static Optional<String> objectionToCopy(Object world, Object captured) {
-        if (!mayHoldState(captured)) {
+    /** Returns the mutable objects that a value is or contains, as a set that compares by identity. */
+    static Set<Object> mutableContentsOf(Object value) {
+        return mayHoldState(value) ? whole(value).seen : Set.of();
+    }
+
+    /** Returns the path of the first of these objects that the world holds. */
+    static Optional<String> pathOfAny(Object world, Set<Object> objects) {
+        if (objects.isEmpty()) {
             return Optional.empty();
         }
-        Set<Object> copied = new WorldParts(captured, Integer.MAX_VALUE, Integer.MAX_VALUE).seen;
-        return new WorldParts(world, Integer.MAX_VALUE, Integer.MAX_VALUE)
-                .found.stream()
-                        .filter(part -> copied.contains(part.object()))
-                        .findFirst()
-                        .map(
-                                part -> "captures " + part.path()
-                                        + " as a copy, so the check would not see its changes; capture the world instead, register the part with withInstance, or make the copy yourself");
+        return whole(world).found.stream()
+                .filter(part -> objects.contains(part.object()))
+                .findFirst()
+                .map(Part::path);
+    }
+
+    private static WorldParts whole(Object root) {
+        return new WorldParts(root, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     private void addContents(Part owner, int mostElements) {
-        Collection<?> elements = elementsOf(owner.object());
-        int index = 0;
-        for (Object element : elements.size() <= mostElements ? elements : List.of()) {
-            add(element, owner, "[" + index++ + "]");
+        addElements(elementsOf(owner.object()), owner, "", mostElements);
+        if (owner.object() instanceof Map<?, ?> map) {
+            addElements(map.keySet(), owner, ".keys", mostElements);
         }
         for (Class<?> type = owner.object().getClass(); isUsers(type); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
@@ -84,6 +88,13 @@ public final class WorldParts {
                     add(valueOf(field, owner.object()), owner, "." + field.getName());
                 }
             }
+        }
+    }
+
+    private void addElements(Collection<?> elements, Part owner, String prefix, int mostElements) {
+        int index = 0;
+        for (Object element : elements.size() <= mostElements ? elements : List.of()) {
+            add(element, owner, prefix + "[" + index++ + "]");
         }
     }
 
