@@ -45,6 +45,7 @@ import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.worker.Links;
 import io.akkord.execution.worker.Worker;
 import java.time.Duration;
 import java.util.List;
@@ -274,6 +275,11 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     @Override
     protected Duration interruptGrace() {
         return settings.worker().interruptGrace();
+    }
+
+    @Override
+    protected Links links() {
+        return port.links();
     }
 
     @Override

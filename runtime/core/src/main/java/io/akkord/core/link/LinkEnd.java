@@ -49,6 +49,18 @@ public final class LinkEnd<O, I> {
         waiting.add(message);
     }
 
+    /** Like {@link #send}, but returns a number for {@link #isAcknowledged}. */
+    public long sendTracked(O message) {
+        send(message);
+        offerWaiting();
+        return sender.lastOffered();
+    }
+
+    /** Whether the other end has acknowledged the frame with this number. */
+    public boolean isAcknowledged(long number) {
+        return number <= sender.lastOffered() - sender.backlog();
+    }
+
     private void offerWaiting() {
         if (waiting.isEmpty()) {
             return;

@@ -111,6 +111,11 @@ public final class LinkSender<F> {
         return resends >= RESENDS_UNTIL_DOUBT;
     }
 
+    /** Returns the number that the last offered frame has or will get. */
+    long lastOffered() {
+        return lastNumber + waiting.size();
+    }
+
     /** Frames offered and not yet acknowledged. */
     public int backlog() {
         return unacknowledged.size() + waiting.size();

@@ -25,6 +25,9 @@ public final class CheckpointStore {
     /** The folder of the store in which streams keep their state. The key of a graph never begins with a dot. */
     public static final String STATE_FOLDER = ".state";
 
+    /** A conditional upload holds the whole file in memory, so for a larger one the bucket is asked beforehand. */
+    private static final int MOST_CONDITIONAL_BYTES = 8 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
     private final StoreLocation place;
@@ -78,6 +81,25 @@ public final class CheckpointStore {
     public int store(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible) {
         write(graph, new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible), true);
         return encoded.digest();
+    }
+
+    /**
+     * As {@link #store(GraphId, int, ResultBytes, Runnable)}, for an attempt that may be outdated without knowing it.
+     *
+     * @param beforeOverwrite runs if a different result is stored already; if it throws, that result stays
+     */
+    public void storeOrOverwrite(
+            GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, Runnable beforeOverwrite) {
+        ResultFiles.Draft draft =
+                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible);
+        boolean createsIfAbsent = !isRemote() || encoded.size() <= MOST_CONDITIONAL_BYTES;
+        if (createsIfAbsent && write(graph, draft, false)) {
+            return;
+        }
+        if (digest(graph, task).filter(stored -> stored != encoded.digest()).isPresent()) {
+            beforeOverwrite.run();
+        }
+        write(graph, draft, true);
     }
 
     /**

@@ -132,6 +132,13 @@ public final class Links {
         supervisors.send(graph, message);
     }
 
+    /** See {@link SupervisorLinks#isAnswered}. */
+    boolean isAnswered(String graph, SupervisorLinks.Probe probe) {
+        boolean[] isAnswered = new boolean[1];
+        worker.locked(() -> isAnswered[0] = supervisors.isAnswered(graph, probe));
+        return isAnswered[0];
+    }
+
     boolean hasRoomToSupervisor(String graph) {
         return supervisors.hasRoom(graph);
     }

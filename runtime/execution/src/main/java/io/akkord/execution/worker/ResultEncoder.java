@@ -3,8 +3,10 @@ package io.akkord.execution.worker;
 import io.akkord.api.GraphId;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Parts;
+import io.akkord.api.internal.Surroundings;
 import io.akkord.api.scratch.ScratchFile;
 import io.akkord.core.message.Completions;
+import io.akkord.core.worker.link.SupervisorLinks;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
@@ -126,9 +129,29 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                         return store.storeFirst(
                                 graph, task.task(), bytes, check, (in, size) -> Encoded.stored(in, size, codec));
                     }
-                    store.store(graph, task.task(), bytes, check);
+                    store.storeOrOverwrite(graph, task.task(), bytes, check, () -> awaitSupervisor(task));
                     return Optional.<Encoded>empty();
                 })
                 .orElse(result);
+    }
+
+    /**
+     * Returns once the graph's supervisor has answered. A worker that was frozen or cut off may not know that the task has
+     * run elsewhere meanwhile, possibly with other code, and that its result is recorded.
+     */
+    private void awaitSupervisor(TaskRow task) {
+        SupervisorLinks.Probe probe = new SupervisorLinks.Probe();
+        try {
+            while (!worker.links().isAnswered(task.graphId(), probe) && !task.isGone()) {
+                worker.sendNews();
+                Surroundings.sleep(Links.TICK);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted while waiting for the supervisor");
+        }
+        if (task.isGone()) {
+            throw new CancellationException("the result is no longer needed");
+        }
     }
 }

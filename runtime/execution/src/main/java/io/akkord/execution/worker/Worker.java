@@ -55,6 +55,8 @@ public abstract class Worker implements CallingBody.Worker {
 
     protected abstract WorkerCore core();
 
+    protected abstract Links links();
+
     protected abstract GatedTasks gated();
 
     protected abstract ResultStore results();

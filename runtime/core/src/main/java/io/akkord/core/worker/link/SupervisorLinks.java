@@ -43,6 +43,12 @@ public final class SupervisorLinks {
         void accept(String graph, ToWorker message);
     }
 
+    /** The state of one question whether a graph's supervisor still answers this worker. */
+    public static final class Probe {
+        private @Nullable Link link;
+        private long frame;
+    }
+
     private final String workerId;
     private final Map<String, Long> epochs;
     private final LeaseTimes leases;
@@ -197,6 +203,23 @@ public final class SupervisorLinks {
             link.end().send(message);
             active.add(graph);
         }
+    }
+
+    /**
+     * Returns whether the present supervisor of a graph has acknowledged the probe. The first call sends it, and so does
+     * the first call after the link has changed. A supervisor that was replaced, or has given this worker up, never answers.
+     */
+    public boolean isAnswered(String graph, Probe probe) {
+        Link link = links.get(graph);
+        if (link == null) {
+            return false;
+        }
+        if (!link.equals(probe.link)) {
+            probe.link = link;
+            probe.frame = link.end().sendTracked(PROBE);
+            active.add(graph);
+        }
+        return link.end().isAcknowledged(probe.frame);
     }
 
     public boolean isEmpty() {

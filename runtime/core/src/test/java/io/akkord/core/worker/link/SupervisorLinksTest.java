@@ -91,6 +91,26 @@ class SupervisorLinksTest implements WorkerNetwork {
         }
     }
 
+    @Test
+    void aProbeThatAReplacedSupervisorHasIgnoredIsSentAgainToItsSuccessor() {
+        FarEnd replaced = new FarEnd(1, 7);
+        replaced.sendAndResend(new ToWorker.Recall());
+        replaced.runs = false;
+        SupervisorLinks.Probe probe = new SupervisorLinks.Probe();
+        links.isAnswered("graph", probe);
+        links.flush(0);
+        assertThat(links.isAnswered("graph", probe)).isFalse();
+
+        FarEnd successor = new FarEnd(2, 7);
+        successor.sendAndResend(new ToWorker.Recall());
+        assertThat(links.isAnswered("graph", probe)).isFalse();
+        links.flush(0);
+        successor.end.tick(0);
+
+        assertThat(links.isAnswered("graph", probe)).isTrue();
+        assertThat(successor.heard).hasSize(1);
+    }
+
     private void endGraphInEpoch3() {
         receive(supervisor, 3, 1);
         epochs.clear();

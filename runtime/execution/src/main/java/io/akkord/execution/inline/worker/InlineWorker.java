@@ -149,7 +149,8 @@ public final class InlineWorker extends Worker implements AutoCloseable {
         return links.self();
     }
 
-    Links links() {
+    @Override
+    protected Links links() {
         return links.links;
     }
 

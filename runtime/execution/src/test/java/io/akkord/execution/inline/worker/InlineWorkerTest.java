@@ -72,6 +72,7 @@ class InlineWorkerTest implements InlineWorker.Host {
                 new InlineWorker(process, network, new InlineWorker.Setup(CODEC.loader(), 1, InlineWorkerTest.this));
         final List<ToSupervisor> said = new ArrayList<>();
         final LinkEnd<ToWorker, ToSupervisor> end;
+        boolean isCutOff;
 
         Link(int number) {
             loop.settle();
@@ -92,6 +93,9 @@ class InlineWorkerTest implements InlineWorker.Host {
         }
 
         void receive(LocalWorkerFrame frame) {
+            if (isCutOff) {
+                return;
+            }
             said.addAll(end.receive(frame.number(), frame.payload(), frame.acknowledged(), 0));
             end.tick(0);
         }
@@ -341,6 +345,24 @@ class InlineWorkerTest implements InlineWorker.Host {
         new Link(1).run(0, InlineWorkerTest::large, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
         passAnHour();
         assertThat(network.store().read(new GraphId("g"), 0).map(CODEC::decode)).contains(large());
+    }
+
+    @Test
+    void aWorkerThatIsCutOffOverwritesADifferentStoredResultOnlyOnceItsSupervisorAnswers() throws InterruptedException {
+        GraphId graph = new GraphId("g");
+        onThread = true;
+        stepTime = Duration.ofSeconds(1);
+        first.run(0, InlineWorkerTest::large, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
+        first.isCutOff = true;
+        network.store().store(graph, 0, CODEC.encode("of another attempt"));
+
+        loop.await(new CompletableFuture<>(), Duration.ofSeconds(5));
+        assertThat(network.store().read(graph, 0).map(CODEC::decode)).contains("of another attempt");
+
+        first.isCutOff = false;
+        passAnHour();
+        assertThat(network.store().read(graph, 0).map(CODEC::decode)).contains(large());
+        assertThat(first.all(ToSupervisor.Completed.class)).hasSize(1);
     }
 
     @Test

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checkpoint store in a bucket: by itself, under a session, and under the tools of the journal. */
 @Timeout(300)
@@ -125,6 +127,24 @@ class BucketCheckpointsTest {
         assertThat(state.read("s.1/a.sst", StateFiles.PART_BYTES)).contains(new byte[0]);
         assertThat(state.read("s.1/b.sst", 0)).isEmpty();
         assertThat(store.graphs(any -> true)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 9 << 20})
+    void onlyADifferentResultNeedsPermissionToOverwrite(int size) {
+        Runnable refusal = () -> {
+            throw new CancellationException();
+        };
+        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, refusal);
+        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, refusal);
+        ResultBytes other = ResultBytes.of(bytes(size + 1));
+
+        assertThatThrownBy(() -> store.storeOrOverwrite(GRAPH, 1, other, () -> {}, refusal))
+                .isInstanceOf(CancellationException.class);
+        assertThat(store.size(GRAPH, 1)).hasValue(size);
+
+        store.storeOrOverwrite(GRAPH, 1, other, () -> {}, () -> {});
+        assertThat(store.size(GRAPH, 1)).hasValue(size + 1);
     }
 
     @Test
