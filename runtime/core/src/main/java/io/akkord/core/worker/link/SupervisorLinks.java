@@ -207,7 +207,7 @@ public final class SupervisorLinks {
 
     /**
      * Returns whether the present supervisor of a graph has acknowledged the probe. The first call sends it, and so does
-     * the first call after the link has changed. A supervisor that was replaced, or has given this worker up, never answers.
+     * the first call after the link has changed. A supervisor that has stopped, or has given this worker up, never answers.
      */
     public boolean isAnswered(String graph, Probe probe) {
         Link link = links.get(graph);
