@@ -41,6 +41,9 @@ public enum ClusterFeature {
     CHECKED_BAG_INPUTS(4, "checking the input of a bag that overwrites it"),
     EXPLICIT_OPTIONS(4, "options that are set to a default of release 0.2"),
     STORE_WAITS(4, "declaring a stored result lost"),
+    SCHEDULE_POLICIES(4, "policies, backfills and triggers of schedules"),
+    LAMBDA_SUCCESSORS(4, "naming the successor of a lambda"),
+    REPLAYABLE_COLLECTIONS(4, "collections that record what they read in a workflow"),
     ;
 
     private final int version;
