@@ -77,13 +77,13 @@ class WaitingTasksTest extends OnOneSlot {
     }
 
     @Test
-    void impureBodiesBeginOnceOrFailAndNameFlatMap() {
+    void impureBodiesAreReplayedOnlyWhenNoThreadIsLeft() {
         assertThat(node.akkord().compute(Task.call(WaitingTasksTest::impure, 20).impure()))
                 .isEqualTo(20);
         assertThat(RUNS).hasValue(21);
-        assertThatThrownBy(() -> node.akkord()
+        assertThat(node.akkord()
                         .compute(Task.call(WaitingTasksTest::impure, 300).impure()))
-                .hasMessageContaining("flatMap");
+                .isEqualTo(300);
     }
 
     @Test

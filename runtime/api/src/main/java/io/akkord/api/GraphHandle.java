@@ -112,12 +112,17 @@ public interface GraphHandle<T> {
                 "this session sends no code, so it cannot replace the code of graph " + id()));
     }
 
-    /** Specifies how to continue a replay that has omitted a recorded call with side effects. */
+    /** Specifies how to continue a workflow that waits for an operator. */
     enum Resolution {
         /** Treats the new call as the recorded call. The new call returns the recorded result and does not run. */
         SAME_CALL,
         /** Continues without the recorded call and runs the new call. The effect of the recorded call is not undone. */
-        ABANDON_CALL
+        ABANDON_CALL,
+        /**
+         * Gives up the effect that the graph's status names as holding up a handler or a saga. The effect fails and is
+         * interrupted, so it may or may not have happened.
+         */
+        ABANDON_EFFECT
     }
 
     /**

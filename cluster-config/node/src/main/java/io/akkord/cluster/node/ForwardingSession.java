@@ -11,7 +11,7 @@ public interface ForwardingSession extends Session, RuntimeSession {
 
     @Override
     default Session unrecorded() {
-        return inner();
+        return RuntimeSession.of(inner()).unrecorded();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -71,6 +72,21 @@ public final class OwningSession implements ForwardingSession {
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
         return session.get().attach(id);
+    }
+
+    @Override
+    public <T> Task<T> publish(String name, Task<T> task) {
+        return session.get().publish(name, task);
+    }
+
+    @Override
+    public Instant now() {
+        return session.get().now();
+    }
+
+    @Override
+    public UUID randomUUID() {
+        return session.get().randomUUID();
     }
 
     @Override

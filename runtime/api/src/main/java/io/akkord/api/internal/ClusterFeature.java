@@ -44,6 +44,8 @@ public enum ClusterFeature {
     SCHEDULE_POLICIES(4, "policies, backfills and triggers of schedules"),
     LAMBDA_SUCCESSORS(4, "naming the successor of a lambda"),
     REPLAYABLE_COLLECTIONS(4, "collections that record what they read in a workflow"),
+    CALL_HEADERS(4, "sagas, shielded steps and tasks that several calls share"),
+    LARGE_CALLS(4, "calls of more than 256 KiB"),
     ;
 
     private final int version;

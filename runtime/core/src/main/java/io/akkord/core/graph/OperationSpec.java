@@ -89,7 +89,11 @@ public record OperationSpec(
          */
         EXCHANGE,
         /** As {@link #GROW}, but each input names a part. The returned tasks refer to the whole results. */
-        GROW_FROM_PARTS;
+        GROW_FROM_PARTS,
+        /** A choice that has the result or the failure of its only input, which is a task of an earlier call. */
+        REUSE,
+        /** A choice without inputs that is made when the steps of a saga have stopped. Its literal names those that had started. */
+        SETTLE;
 
         /** Whether tasks of this kind return tasks. */
         public boolean grows() {
@@ -103,7 +107,12 @@ public record OperationSpec(
 
         /** Whether a task of this kind waits for a recorded choice, instead of for all of its inputs. */
         public boolean chooses() {
-            return this == FIRST || this == WITHIN || this == RECOVER || this == ON_CANCEL;
+            return this == FIRST
+                    || this == WITHIN
+                    || this == RECOVER
+                    || this == ON_CANCEL
+                    || this == REUSE
+                    || this == SETTLE;
         }
     }
 
@@ -124,7 +133,7 @@ public record OperationSpec(
         return new OperationSpec(Kind.AWAIT, "", AwaitedCodec.noun(awaited), "", 0, new byte[0], 0L, false, new int[0]);
     }
 
-    /** The operation of a {@link Kind#FIRST} or a {@link Kind#WITHIN}. */
+    /** The operation of a choice that calls no function. */
     public static OperationSpec choosing(Kind kind) {
         return ofRuntime(kind, new int[0]);
     }
@@ -173,6 +182,8 @@ public record OperationSpec(
             case EXCHANGE -> "exchange";
             case FIRST -> "first";
             case WITHIN -> "within";
+            case REUSE -> "reuse";
+            case SETTLE -> "saga";
             case CONSTANT -> methodName.isEmpty() ? "constant" : methodName;
             case AWAIT -> methodName;
             default -> {

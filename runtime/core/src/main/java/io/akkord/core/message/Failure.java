@@ -30,7 +30,9 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         /** The worker does not have the operation of the task. */
         MISSING_CODE("#missing-code "),
         /** The worker cannot fetch the code that was sent with the graph, and will say when it can. */
-        MISSING_PROGRAM("#missing-program ");
+        MISSING_PROGRAM("#missing-program "),
+        /** The task is an effect that has returned, but its result cannot be kept. */
+        RETURNED("#returned ");
 
         private final String prefix;
 

@@ -28,7 +28,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.Diverged,
                 ToSupervisor.RetryWanted,
                 ToSupervisor.Exposed,
-                ToSupervisor.AwaitsStore {
+                ToSupervisor.AwaitsStore,
+                ToSupervisor.Deviated {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -149,4 +150,7 @@ public sealed interface ToSupervisor
 
     /** Why the worker is repeating an access to the checkpoint store. The reason is empty once the wait is over. */
     record AwaitsStore(String reason) implements ToSupervisor {}
+
+    /** Replaces {@link Diverged} from {@link io.akkord.api.internal.ClusterFeature#CALL_HEADERS} on. */
+    record Deviated(Diverged report, Deviation how) implements ToSupervisor {}
 }

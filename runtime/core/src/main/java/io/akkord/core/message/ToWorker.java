@@ -36,7 +36,8 @@ public sealed interface ToWorker
                 ToWorker.Recall,
                 ToWorker.DefineExchange,
                 ToWorker.ForgetExchange,
-                ToWorker.FetchInputs {
+                ToWorker.FetchInputs,
+                ToWorker.Unwanted {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -187,4 +188,7 @@ public sealed interface ToWorker
 
     /** Replaces {@link MoveInputs} for producers of exchanges whose results exist, so that their readers need no subscription. */
     record FetchInputs(int[] inputs, int[] sources) implements ToWorker {}
+
+    /** An effect was cancelled after its dispatch. Its attempt goes on, and may ask for this. */
+    record Unwanted(int task) implements ToWorker {}
 }

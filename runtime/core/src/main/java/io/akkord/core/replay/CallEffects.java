@@ -4,7 +4,9 @@ import io.akkord.core.await.WaitTable;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
+import java.util.function.IntPredicate;
 
 /** Tells what the calls of a graph have done that the outside can see. */
 public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits, Progress progress) {
@@ -20,15 +22,24 @@ public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits,
     }
 
     /**
-     * Whether a replay must repeat a call: it has run an effect or may still run one, has taken a signal, or is the marker of an
-     * action. The calls that its tasks have made count too.
+     * Whether a replay must repeat a call: it has run an effect or may still run one, has taken a signal, has passed on the failure of an earlier call, or is
+     * the marker of an action. The calls that its tasks have made count too.
      */
     public boolean isBinding(int call) {
+        return calls.is(call, CallHeader.Role.SETTLE) || hasTask(call, this::binds);
+    }
+
+    /** Whether a call waits, or has waited, for a time, a signal, another graph or a submission. */
+    public boolean isWait(int call) {
+        return calls.is(call, CallHeader.Role.AWAIT) || hasTask(call, waits::awaits);
+    }
+
+    private boolean hasTask(int call, IntPredicate condition) {
         IntList open = new IntList();
         open.add(call);
         while (!open.isEmpty()) {
             for (int task : calls.tasks(open.removeLast()).toArray()) {
-                if (binds(task)) {
+                if (condition.test(task)) {
                     return true;
                 }
                 calls.by(task).forEach(open::add);
@@ -39,6 +50,7 @@ public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits,
 
     private boolean binds(int task) {
         return Markers.isAction(graph.operation(task))
+                || (graph.operation(task).kind() == OperationSpec.Kind.REUSE && graph.inputCount(task) == 0)
                 || waits.holdsSignal(task)
                 || (graph.options(task).effect() && (progress.hasRun(task) || !progress.isHalted(task)));
     }

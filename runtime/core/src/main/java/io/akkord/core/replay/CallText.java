@@ -4,8 +4,8 @@ import io.akkord.core.await.WaitRules;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.Growth;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +19,10 @@ public final class CallText {
     private static final int NAMED = 3;
 
     private CallText() {}
+
+    public static String of(CallTable calls, int call) {
+        return of(Growth.ofCall(calls.segment(call)));
+    }
 
     /** As in "Bank.charge". Effects come first. */
     public static String of(GraphSegment call) {
@@ -39,13 +43,14 @@ public final class CallText {
      * @param instead what the replay does
      * @param expected the call that the earlier try made at this point
      * @param binding the first binding call that the replay has left out
+     * @param reason says why that call is binding
      */
-    public static String divergence(CallTable calls, String instead, int expected, int binding) {
-        String before = of(SegmentCodec.decode(calls.segment(expected)));
+    public static String divergence(CallTable calls, String instead, int expected, int binding, String reason) {
+        String before = of(calls, expected);
         return "it " + instead + " where an earlier attempt called " + before
                 + (instead.equals(calling(before)) ? " with other arguments or another key" : "")
-                + (binding == expected ? "" : ", and it leaves out " + of(SegmentCodec.decode(calls.segment(binding))))
-                + ", which may have had an effect";
+                + (binding == expected ? "" : ", and it leaves out " + of(calls, binding))
+                + ", " + reason;
     }
 
     /** What a replay does that makes the call with this name. */
@@ -62,6 +67,9 @@ public final class CallText {
         if (operation.kind() == OperationSpec.Kind.AWAIT) {
             return Stream.of(
                     "a wait " + WaitRules.describe(AwaitedCodec.decode(call.literalsOf(task)), Optional.empty()));
+        }
+        if (Markers.isAwait(operation)) {
+            return Stream.of("a wait for submitted tasks");
         }
         return Stream.of(Markers.isAction(operation) ? Markers.describe(operation) : operation.displayName());
     }

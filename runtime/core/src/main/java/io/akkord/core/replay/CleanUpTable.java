@@ -70,6 +70,11 @@ public final class CleanUpTable {
         return interruptedCalls.get(call);
     }
 
+    /** The calls that have told their bodies of a cancellation. */
+    public IntStream interruptedCalls() {
+        return interruptedCalls.stream();
+    }
+
     public boolean isCancelled(int task) {
         return cancelledTasks.get(task);
     }

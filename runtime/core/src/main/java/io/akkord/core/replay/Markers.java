@@ -8,11 +8,14 @@ import java.util.List;
 /**
  * A marker is a call that records what a body does outside of its graph. It is one constant task whose operation has a name.
  * An <em>action</em> is recorded before the body signals, submits or deletes something, and it is binding. A marker of
- * <em>values</em> holds the times and random numbers that the body has drawn since its last call.
+ * <em>values</em> holds the times and random numbers that the body has drawn since its last call. An <em>await</em> records that
+ * the body waits for one of its submissions.
  */
 public final class Markers {
 
     private static final String VALUES = "values";
+
+    private static final String AWAIT = "await";
 
     private Markers() {}
 
@@ -33,6 +36,15 @@ public final class Markers {
         return action(constant, VALUES, "");
     }
 
+    public static GraphSegment await(GraphSegment constant) {
+        return action(constant, AWAIT, "");
+    }
+
+    public static boolean isAwait(OperationSpec operation) {
+        return operation.kind() == OperationSpec.Kind.CONSTANT
+                && operation.methodName().equals(AWAIT);
+    }
+
     public static boolean isValues(OperationSpec operation) {
         return operation.kind() == OperationSpec.Kind.CONSTANT
                 && operation.methodName().equals(VALUES);
@@ -41,7 +53,8 @@ public final class Markers {
     public static boolean isAction(OperationSpec operation) {
         return operation.kind() == OperationSpec.Kind.CONSTANT
                 && !operation.methodName().isEmpty()
-                && !isValues(operation);
+                && !isValues(operation)
+                && !isAwait(operation);
     }
 
     /** As in "signal account". */

@@ -6,6 +6,7 @@ import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.BlockingEffects;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.workers.BrokenLinks;
@@ -22,6 +23,7 @@ record GraphBlockers(
         MissingWorkers missing,
         ChangedCode changedCode,
         Divergences divergences,
+        BlockingEffects blocking,
         Dispatcher dispatcher,
         BrokenLinks links,
         UnreadableResults unreadable,
@@ -44,7 +46,7 @@ record GraphBlockers(
                 .or(() -> as(Condition.WAITS_FOR_CODE, changedCode.message().or(divergences::message)))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, dispatcher.lackOfWorkers()))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.storeWait().or(unreadable::message)))
-                .or(() -> as(Condition.WAITING, dispatcher.waitsFor()))
+                .or(() -> as(Condition.WAITING, blocking.message().or(dispatcher::waitsFor)))
                 .or(() ->
                         as(Condition.NONE, links.message().or(stall::fullMemory).or(leaving::message)));
     }

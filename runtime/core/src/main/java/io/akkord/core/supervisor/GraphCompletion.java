@@ -1,6 +1,8 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.growth.CallHeader;
+import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -9,9 +11,12 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.PendingReleases;
+import io.akkord.core.supervisor.status.ReplacedSteps;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.status.TaskResult;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What follows when tasks have ended: results go that nobody needs, attempts stop that nobody wants, the graph ends. */
 final class GraphCompletion {
@@ -46,14 +51,27 @@ final class GraphCompletion {
         GraphStatus.State outcome = failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
         recorder.record(state.cleanUps()
                 .cancellation()
+                .filter(any -> !cameTooLate())
                 .map(reason -> new GraphEvent.GraphCompleted(
                         GraphStatus.State.CANCELLED,
-                        reason + failure.map(text -> "; " + text).orElse(""),
+                        Stream.of(Optional.of(reason), failure, ReplacedSteps.message(state))
+                                .flatMap(Optional::stream)
+                                .collect(Collectors.joining("; ")),
                         wallMillis))
                 .orElseGet(() -> new GraphEvent.GraphCompleted(outcome, failure.orElse(""), wallMillis)));
         state.waits()
                 .unreadSignals()
                 .ifPresent(unread -> recorder.instruct(new Instruction.Warn("it has ended, and " + unread)));
+    }
+
+    /** A saga that has kept its steps must not look undone, so a cancellation that no body has seen does not count then. */
+    private boolean cameTooLate() {
+        return state.calls().with(CallHeader.Role.COMMIT).findAny().isPresent()
+                && state.cleanUps().interruptedCalls().findAny().isEmpty()
+                && state.submission().segments().stream()
+                        .flatMap(sent -> sent.outputNames().stream())
+                        .allMatch(name -> state.find(name) instanceof NamedTask.Known known
+                                && state.tasks().isRecorded(known.task()));
     }
 
     private static String firstFailure(TaskResult.Failed first) {

@@ -22,14 +22,17 @@ import io.akkord.core.supervisor.dispatch.SlotShare;
 import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.BlockingEffects;
 import io.akkord.core.supervisor.futures.Choices;
 import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.futures.HandlerGate;
 import io.akkord.core.supervisor.limits.LimitGate;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
 import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.status.ReplacedSteps;
 import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.status.Summaries;
@@ -52,6 +55,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The decisions of one graph's supervisor. What arrives is told by the methods below, in any number; {@link #decide}
@@ -89,6 +93,7 @@ public final class GraphScheduler {
     private final FutureChanges futures;
     private final CleanUps cleanUps;
     private final Choices choices;
+    private final BlockingEffects blocking;
     private final WaitGate waits;
     private final ScheduleRuns runs;
     private final Passivation passivation;
@@ -120,13 +125,28 @@ public final class GraphScheduler {
         this.pausing = new GraphPause(state, recorder, waits.retries());
         this.runs = new ScheduleRuns(state, recorder);
         this.passivation = new Passivation(state, recorder, arrivals, waits);
+        HandlerGate handlers = new HandlerGate(state);
         this.dispatcher = new Dispatcher(
-                state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits, limits), settings);
+                state,
+                sessions,
+                recorder,
+                reports,
+                stealing,
+                changedCode,
+                links,
+                List.of(waits, handlers, limits),
+                settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
         this.cleanUps = new CleanUps(state, recorder, reports, waits);
         this.choices = new Choices(state, truth.pending(), recorder, waits, cleanUps);
         this.futures = new FutureChanges(state, recorder, reports, waits, cleanUps);
-        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures, cleanUps, waits);
+        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures, cleanUps, choices, waits);
+        this.blocking = new BlockingEffects(
+                state,
+                reports,
+                () -> IntStream.concat(
+                        calls.blockingEffects(),
+                        IntStream.concat(handlers.blockingEffects(), cleanUps.blockingEffects())));
         dispatcher.pauseWhile(
                 task -> waits.retries().isPausing(task) || calls.divergences().isStopped(task));
         this.inbox = new Inbox(
@@ -154,6 +174,7 @@ public final class GraphScheduler {
                 missing,
                 changedCode,
                 calls.divergences(),
+                blocking,
                 dispatcher,
                 links,
                 unreadable,
@@ -343,6 +364,7 @@ public final class GraphScheduler {
             follow(wallMillis);
         }
         ending.settle();
+        cleanUps.tellUnwanted();
         passivation.advance(wallMillis);
     }
 
@@ -364,7 +386,8 @@ public final class GraphScheduler {
             for (int call : truth.pending().drainAdvanced()) {
                 calls.advance(call);
             }
-            calls.interrupt();
+            cleanUps.stopForSagas();
+            calls.answerWaiting();
             cleanUps.advance();
             if (hasChosen) {
                 waits.advance(wallMillis);
@@ -390,6 +413,11 @@ public final class GraphScheduler {
     /** Takes what operators decide about replays that have stopped. */
     public Divergences divergences() {
         return calls.divergences();
+    }
+
+    /** Takes what operators decide about effects that hold up handlers. */
+    public BlockingEffects blockingEffects() {
+        return blocking;
     }
 
     /** Takes the declaration of an operator that stored results are lost. */
@@ -508,7 +536,10 @@ public final class GraphScheduler {
 
     public GraphStatus status(GraphId id) {
         Optional<GraphBlockers.Hindrance> first = hindrances.first(pause);
-        Optional<String> message = StatusReport.message(state, first.map(GraphBlockers.Hindrance::text));
+        Optional<String> message = StatusReport.message(
+                state,
+                first.map(GraphBlockers.Hindrance::text),
+                state.isEnded() ? Optional.empty() : ReplacedSteps.message(state));
         GraphStatus status = StatusReport.of(state, id, sessions.adoptedCount(), uninterruptible.behind(message));
         return first.map(hindrance -> hindrances.withAttributes(status, hindrance))
                 .orElse(status);

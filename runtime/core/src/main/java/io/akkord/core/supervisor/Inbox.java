@@ -17,6 +17,7 @@ import io.akkord.core.supervisor.workers.WorkerArrivals;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Messages of workers that wait to be decided on, and who decides on which. */
 final class Inbox {
@@ -86,7 +87,7 @@ final class Inbox {
         if (message instanceof ToSupervisor.Completed completed) {
             reports.completed(session.worker, completed.completions());
         } else if (message instanceof ToSupervisor.Failed failed) {
-            reports.failed(session.worker, failed);
+            reports.failed(session.worker, failed, wallMillis);
         } else if (message instanceof ToSupervisor.Executing executing) {
             session.executing = ExecutingTasks.of(executing, nowNanos);
         } else if (message instanceof ToSupervisor.AwaitsStore waits) {
@@ -122,7 +123,9 @@ final class Inbox {
         } else if (message instanceof ToSupervisor.Limited limited) {
             calls.limited(session, limited, wallMillis);
         } else if (message instanceof ToSupervisor.Diverged diverged) {
-            calls.diverged(session, diverged);
+            calls.diverged(session, diverged, Optional.empty());
+        } else if (message instanceof ToSupervisor.Deviated deviated) {
+            calls.diverged(session, deviated.report(), Optional.of(deviated.how()));
         } else if (message instanceof ToSupervisor.Exposed exposed) {
             calls.exposed(session, exposed);
         } else if (message instanceof ToSupervisor.RetryWanted retry) {

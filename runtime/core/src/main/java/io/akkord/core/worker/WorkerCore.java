@@ -26,6 +26,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -113,6 +114,10 @@ public final class WorkerCore {
             waiting.answered(graph, answer);
         } else if (message instanceof ToWorker.Cancel cancel) {
             attempts.cancelled(graph, cancel.tasks());
+        } else if (message instanceof ToWorker.Unwanted unwanted) {
+            Optional.ofNullable(graph.find(unwanted.task()))
+                    .map(local -> local.row)
+                    .ifPresent(row -> row.isUnwanted = true);
         } else if (message instanceof ToWorker.Retract retract) {
             givingBack.retract(graph, retract.most());
         } else if (message instanceof ToWorker.HandBack) {

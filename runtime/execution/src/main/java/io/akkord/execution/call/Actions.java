@@ -13,8 +13,6 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.OutsideValues;
-import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.Markers;
@@ -89,32 +87,37 @@ record Actions(Caller caller, OwnGraph graph) {
     }
 
     private Task<?> argument(String name, Object value) {
-        byte[] encoded = OutsideValues.signal(name, value, caller.encoder());
+        byte[] encoded = OutsideValues.signal(name, value, caller.naming().encoder());
         return Task.literal(encoded.length <= MOST_VALUE_BYTES ? value : Sha256.of(encoded));
     }
 
     private void once(String verb, String target, Supplier<Task<?>> argument, Consumer<Optional<String>> action) {
         Replay replay = caller.replay().orElse(null);
         if (replay == null) {
+            if (caller.naming().hasHeaders() && !graph.isEffect()) {
+                // Nothing would record it, so a replay would do it again.
+                caller.requireRunning();
+            }
             action.accept(Optional.empty());
             return;
         }
         caller.requireRunning();
-        GraphSegment segment = Markers.action(caller.compile("", argument.get()), verb, target);
-        byte[] tasks = SegmentCodec.encode(segment);
+        CallTasks tasks = CallTasks.of(Markers.action(caller.naming().compile("", argument.get()), verb, target));
         Optional<Call> earlier = replay.match(tasks);
+
         if (earlier.isEmpty() && replay.hasPassedUnrecorded()) {
             return;
         }
-        Call marker = earlier.orElseGet(() -> caller.newCall(segment, tasks));
+        Call marker = earlier.orElseGet(() -> caller.addMarker(tasks, List.of()));
         caller.answer(marker, null);
         String name = marker.id().attempt() + "-" + marker.id().nth();
-        replay.<List<String>>recorded("refusal " + name, 0).ifPresent(Actions::refuse);
+        replay.draws().<List<String>>recorded("refusal " + name, 0).ifPresent(Actions::refuse);
         if (earlier.isEmpty() || !replay.hasCarriedOut(marker)) {
             carryOut(
                     replay,
                     "refusal " + name,
-                    () -> action.accept(Optional.of(graph.uniqueName(marker.id().task()) + "-" + name)));
+                    () -> action.accept(
+                            Optional.of(graph.token(marker.id().task()).text() + "-" + name)));
             replay.carriedOut(marker);
         }
     }
@@ -124,8 +127,8 @@ record Actions(Caller caller, OwnGraph graph) {
         try {
             repeatUntilAnswered(action);
         } catch (GraphRejectedException | GraphNotFoundException | OperationRefusedException refusal) {
-            replay.remember(kind, List.of(refusal.getClass().getName(), String.valueOf(refusal.getMessage())));
-            caller.recordValues();
+            replay.draws().remember(kind, List.of(refusal.getClass().getName(), String.valueOf(refusal.getMessage())));
+            caller.naming().recordValues();
             throw refusal;
         }
     }

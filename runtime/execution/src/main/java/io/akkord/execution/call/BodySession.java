@@ -20,9 +20,13 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.TaskSearch;
+import io.akkord.api.internal.WorkflowSession;
+import io.akkord.core.message.Deviation;
 import io.akkord.execution.code.GraphCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -32,7 +36,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Session#current()} for one run of a body, from its first line to its last; for the thread that made it. */
-public final class BodySession implements Session, RuntimeSession {
+public final class BodySession implements Session, RuntimeSession, WorkflowSession {
 
     /** The user's function with its arguments. */
     public interface Code {
@@ -43,6 +47,8 @@ public final class BodySession implements Session, RuntimeSession {
     private final OwnGraph own;
     private final Caller caller;
     private final Actions actions;
+    private final SagaCalls sagas;
+    private final ProgramCalls programCalls;
     private final Supplier<Session> outerSessions;
 
     private @Nullable Session outer;
@@ -56,6 +62,8 @@ public final class BodySession implements Session, RuntimeSession {
         this.caller = new Caller(task, code, graph);
         this.actions = new Actions(caller, graph);
         this.outerSessions = outer;
+        this.programCalls = new ProgramCalls(this, actions);
+        this.sagas = new SagaCalls(caller, graph, this::outer);
     }
 
     private synchronized Session outer() {
@@ -69,7 +77,7 @@ public final class BodySession implements Session, RuntimeSession {
     public @Nullable Object run(Code body) throws Throwable {
         try (CurrentSession bound = CurrentSession.bind(() -> this)) {
             Object result = body.run();
-            requireMayEnd("returns");
+            requireMayReturn();
             return result;
         } catch (TaskFailedException thrown) {
             throw caller.failure(thrown);
@@ -78,13 +86,19 @@ public final class BodySession implements Session, RuntimeSession {
         }
     }
 
-    /**
-     * Returns if the body has repeated the binding calls of its earlier tries.
-     *
-     * @param how it ends, as in "returns"
-     */
-    public void requireMayEnd(String how) {
-        caller.replay().ifPresent(replay -> replay.end(how));
+    /** Returns if the body has repeated the binding calls of its earlier tries. */
+    public void requireMayReturn() {
+        caller.replay().ifPresent(replay -> replay.end("returns", Deviation.RETURNS));
+    }
+
+    /** Returns if the body has also come as far as an earlier try that waited. */
+    public void requireMayThrow(Throwable thrown) {
+        caller.replay()
+                .ifPresent(replay -> replay.end("throws " + thrown.getClass().getName(), Deviation.THROWS));
+    }
+
+    ProgramCalls programCalls() {
+        return programCalls;
     }
 
     Caller caller() {
@@ -122,6 +136,9 @@ public final class BodySession implements Session, RuntimeSession {
         if (options.id().isPresent()) {
             GraphId id = options.id().get();
             GraphId child = options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id) : id;
+            if (child.isTransient()) {
+                refuseEffects(graph.outputs().values(), "submitted with Durability.NONE");
+            }
             List<String> outputs = List.copyOf(graph.outputs().keySet());
             actions.submit(child, outputs, () -> outer().submit(graph, options), () -> outer().attach(child));
             return new OtherGraphHandle<>(actions, child, this::outer, () -> outputs, shape);
@@ -131,7 +148,31 @@ public final class BodySession implements Session, RuntimeSession {
                     "unnamed work that a task submits joins the task's own graph and cannot have " + options
                             + "; give it a name with withId");
         }
-        return new SubmissionHandle<>(caller, this::outer, graph, shape);
+        Call call = caller.submit(Outputs.asOne(graph.outputs().values())).call();
+        return new SubmissionHandle<>(
+                caller, this::outer, call, List.copyOf(graph.outputs().keySet()), shape);
+    }
+
+    /** Whether the body is a workflow method whose calls a replay must find again. A step may be repeated as a whole. */
+    boolean recordsAllCalls() {
+        return caller.naming().hasHeaders()
+                && !own.isEffect()
+                && caller.replay()
+                        .filter(replay -> !replay.isBehindFormerRelease())
+                        .isPresent();
+    }
+
+    /** Throws if a workflow method is about to start effects in a way that is not recorded. */
+    void refuseEffects(Collection<? extends Task<?>> tasks, String how) {
+        if (recordsAllCalls()
+                && !own.id().isTransient()
+                && tasks.stream().anyMatch(task -> !TaskSearch.find(
+                                task, each -> each.options().effect())
+                        .isEmpty())) {
+            throw new GraphRejectedException(
+                    "effects that are " + how
+                            + " cannot be recorded as calls of this workflow, so a replay would repeat them; pass them to Session.current().compute");
+        }
     }
 
     @Override
@@ -197,12 +238,12 @@ public final class BodySession implements Session, RuntimeSession {
 
     @Override
     public Instant now() {
-        return caller.draw("now", own::now);
+        return caller.draw(Draws.CLOCK, own::now);
     }
 
     @Override
     public UUID randomUUID() {
-        return UUID.fromString(caller.draw("random", () -> own.randomUUID().toString()));
+        return UUID.fromString(caller.draw(Draws.RANDOM, () -> own.randomUUID().toString()));
     }
 
     @Override
@@ -213,6 +254,40 @@ public final class BodySession implements Session, RuntimeSession {
     @Override
     public Coordination coordination() {
         return outer().coordination();
+    }
+
+    @Override
+    public <T> Step<T> startStep(Task<T> step, Task<?> action) {
+        return sagas.start(step, action);
+    }
+
+    @Override
+    public List<Started> settle(List<Step<?>> steps) {
+        return sagas.settle(steps);
+    }
+
+    @Override
+    public void undo(Task<?> undo) {
+        sagas.undo(undo);
+    }
+
+    @Override
+    public void commit() {
+        sagas.commit();
+    }
+
+    @Override
+    public <T extends @Nullable Object> T shield(Supplier<T> code) {
+        return caller.shield(code);
+    }
+
+    @Override
+    public boolean isUnwanted() {
+        if (!own.isEffect()) {
+            throw new IllegalStateException(
+                    "only an effect can ask whether it was cancelled; a workflow method gets a GraphCancelledException instead");
+        }
+        return own.isUnwanted();
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.akkord.execution.call;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
-import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.Growth;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -40,7 +40,7 @@ public final class CallHistory {
         this.attempt = attempt;
         this.check = check;
         for (EarlierCall call : earlier) {
-            GraphSegment tasks = SegmentCodec.decode(call.tasks());
+            GraphSegment tasks = Growth.ofCall(call.tasks());
             if (Markers.isValues(tasks.operationTable().get(0))) {
                 byte[] block = LiteralBlock.decode(tasks.literalsOf(0)).get(0).value();
                 values.read((byte[]) Objects.requireNonNull(codec.decode(block)));

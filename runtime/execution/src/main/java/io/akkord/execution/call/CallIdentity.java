@@ -7,7 +7,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.Growth;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
@@ -16,7 +16,9 @@ import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.value.type.UndecodableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,30 @@ record CallIdentity(ByteBuffer hash, long shape) {
 
     /** Of an encoded call, as the present classes read it. */
     static CallIdentity of(byte[] tasks, GraphCode code) {
-        GraphSegment call = SegmentCodec.decode(tasks);
+        GraphSegment call = Growth.ofCall(tasks);
         byte[] shape = new Hashing(call, code, false).ofOutput();
         return new CallIdentity(
                 ByteBuffer.wrap(new Hashing(call, code, true).ofOutput()),
                 ByteBuffer.wrap(shape).getLong() | 1);
+    }
+
+    /**
+     * Finds the tasks of a call in the recorded call that it repeats, which other options may have fused differently.
+     *
+     * @return for each index in {@code call}, the index in {@code recorded}, or -1
+     */
+    static int[] indexesIn(GraphSegment recorded, GraphSegment call, GraphCode code) {
+        Map<ByteBuffer, Deque<Integer>> byShape = new HashMap<>();
+        byte[][] shapes = new Hashing(recorded, code, false).ofTasks();
+        for (int index = 0; index < shapes.length; index++) {
+            byShape.computeIfAbsent(ByteBuffer.wrap(shapes[index]), any -> new ArrayDeque<>())
+                    .add(index);
+        }
+        return Arrays.stream(new Hashing(call, code, false).ofTasks())
+                .map(shape -> byShape.getOrDefault(ByteBuffer.wrap(shape), new ArrayDeque<>())
+                        .poll())
+                .mapToInt(index -> index == null ? -1 : index)
+                .toArray();
     }
 
     /** Hashes the tasks in their order, each with the hashes of its arguments. */
@@ -59,6 +80,10 @@ record CallIdentity(ByteBuffer hash, long shape) {
         }
 
         byte[] ofOutput() {
+            return hash(new PackedWriter().text(call.outputNames().get(0)).bytes(ofTasks()[call.outputs()[0]]));
+        }
+
+        byte[][] ofTasks() {
             for (int task = 0; task < hashes.length; task++) {
                 int keyed = withArguments ? Arrays.binarySearch(call.keyedTasks(), task) : -1;
                 hashes[task] = keyed < 0
@@ -67,7 +92,7 @@ record CallIdentity(ByteBuffer hash, long shape) {
                                 .bytes(ofTask(task))
                                 .text(call.keys().get(keyed)));
             }
-            return hash(new PackedWriter().text(call.outputNames().get(0)).bytes(hashes[call.outputs()[0]]));
+            return hashes;
         }
 
         private byte[] ofTask(int task) {

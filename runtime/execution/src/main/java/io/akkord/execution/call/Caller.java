@@ -3,7 +3,6 @@ package io.akkord.execution.call;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
-import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
@@ -13,57 +12,46 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.graph.growth.CallHeader.Place;
+import io.akkord.core.graph.growth.CallHeader.Role;
 import io.akkord.core.graph.growth.Growth;
 import io.akkord.core.message.DurationText;
-import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.code.GraphCode;
-import io.akkord.execution.operation.OperationEncoder;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes and names the calls of one run of a body, from its first line to its last; for the thread that made it. */
+/** Makes the calls of one run of a body, from its first line to its last; for the thread that made it. */
 final class Caller {
 
     /** A named graph that the body has submitted. */
     private record Child(Runnable cancel, Runnable awaitEnd) {}
 
     private final Thread owner = Thread.currentThread();
-    private final int task;
-    private final GraphCode code;
     private final OwnGraph graph;
-
-    /** Null where the cluster's version is too old for a checked replay. */
-    private final @Nullable CallHistory history;
-
-    private final @Nullable Replay replay;
-    private final Map<CallId, Integer> asked = new HashMap<>();
+    private final CallNaming naming;
     private final List<Child> children = new ArrayList<>();
     private @Nullable TaskFailedException lastFailure;
+    private int shields;
     private boolean ended;
 
     Caller(int task, GraphCode code, OwnGraph graph) {
-        this.task = task;
-        this.code = code;
         this.graph = graph;
-        this.history = graph.history(task).orElse(null);
-        this.replay = history == null ? null : new Replay(history, code, graph);
+        this.naming = new CallNaming(task, code, graph);
+    }
+
+    CallNaming naming() {
+        return naming;
     }
 
     GraphId graph() {
@@ -71,12 +59,12 @@ final class Caller {
     }
 
     <T> T compute(Task<T> wanted) {
-        return answer(call("", wanted), null);
+        return answer(name(wanted, false).call(), null);
     }
 
     <T> T compute(Task<T> wanted, Duration limit) {
         try {
-            return answer(call("", wanted), limit);
+            return answer(name(wanted, false).call(), limit);
         } catch (TaskCancelledException late) {
             throw new WaitTimeoutException("the tasks had no result within " + DurationText.of(limit)
                     + " and are cancelled, also for later attempts; increase the timeout, or submit them so"
@@ -84,10 +72,58 @@ final class Caller {
         }
     }
 
-    Call submit(Task<?> wanted) {
-        Call call = call(Growth.SUBMITTED, wanted);
-        graph.submit(call);
-        return call;
+    CallNaming.Named submit(Task<?> wanted, Role... roles) {
+        CallNaming.Named named = name(wanted, true, roles);
+        graph.submit(named.call());
+        return named;
+    }
+
+    CallNaming.Named name(Task<?> wanted, boolean isSubmission, Role... roles) {
+        requireRunning();
+        Surroundings.call();
+        return naming.name(wanted, isSubmission, withShield(roles));
+    }
+
+    /** Names a marker that no earlier try has made. */
+    Call addMarker(CallTasks marker, List<Place> subjects, Role... roles) {
+        return naming.add(marker, withShield(roles), List.of(), subjects);
+    }
+
+    private Set<Role> withShield(Role... roles) {
+        return Stream.concat(Stream.of(roles), Stream.of(Role.SHIELDED).filter(any -> shields > 0))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Records that the body begins to wait for a submission, unless an earlier try has gone on from here without doing so. */
+    void awaits(Call submission) {
+        Replay replay = replay().filter(any -> naming.hasHeaders()).orElse(null);
+        if (replay != null) {
+            CallId id = submission.id();
+            CallTasks marker = CallTasks.of(
+                    Markers.await(naming.compile(Growth.SUBMITTED, Task.literal(id.attempt() + "-" + id.nth()))));
+            replay.match(marker)
+                    .or(() -> replay.isBehind()
+                            ? Optional.empty()
+                            : Optional.of(addMarker(marker, List.of(new Place(id, 0)), Role.AWAIT)))
+                    .ifPresent(graph::submit);
+        }
+    }
+
+    <T extends @Nullable Object> T shield(Supplier<T> code) {
+        requireHeaders();
+        shields++;
+        try {
+            return code.get();
+        } finally {
+            shields--;
+        }
+    }
+
+    void requireHeaders() {
+        requireRunning();
+        if (!naming.hasHeaders()) {
+            throw new GraphRejectedException(ClusterFeature.CALL_HEADERS.refusal());
+        }
     }
 
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
@@ -115,10 +151,9 @@ final class Caller {
     /** A replay does not expose the values that an earlier try has replaced since. */
     void expose(String name, Object value) {
         requireRunning();
-        if (replay == null) {
-            throw new GraphRejectedException(ClusterFeature.EXPOSED_VALUES.refusal());
-        }
-        byte[] encoded = ExposedValues.encode(name, value, encoder());
+        Replay replay =
+                naming.replay().orElseThrow(() -> new GraphRejectedException(ClusterFeature.EXPOSED_VALUES.refusal()));
+        byte[] encoded = ExposedValues.encode(name, value, naming.encoder());
         if (!replay.isBehind()) {
             graph.expose(name, encoded);
         }
@@ -136,12 +171,12 @@ final class Caller {
 
     /** Empty if what this thread does is not recorded. Other threads and old clusters act as clients do. */
     Optional<Replay> replay() {
-        return owner.equals(Thread.currentThread()) && !ended ? Optional.ofNullable(replay) : Optional.empty();
+        return owner.equals(Thread.currentThread()) && !ended ? naming.replay() : Optional.empty();
     }
 
     /** A value that a replay gets again. */
     <T> T draw(String kind, Supplier<T> fresh) {
-        return replay().map(recording -> recording.draw(kind, fresh)).orElseGet(fresh);
+        return replay().map(recording -> recording.draws().draw(kind, fresh)).orElseGet(fresh);
     }
 
     void requireRunning() {
@@ -153,55 +188,6 @@ final class Caller {
         if (owner.isInterrupted()) {
             throw new AkkordException("interrupted while waiting for a result", new InterruptedException());
         }
-    }
-
-    private Call call(String output, Task<?> wanted) {
-        requireRunning();
-        Surroundings.call();
-        GraphSegment segment = compile(output, wanted);
-        byte[] tasks = SegmentCodec.encode(segment);
-        if (tasks.length > Growth.MOST_BYTES) {
-            throw new GraphRejectedException("the tasks take " + tasks.length
-                    + " bytes with their literals, and a task can add at most " + Growth.MOST_BYTES
-                    + " at once; compute fewer at a time, or pass large values on by flatMap");
-        }
-        return replay == null
-                ? new Call(idByContent(segment), tasks)
-                : replay.match(tasks).orElseGet(() -> newCall(segment, tasks));
-    }
-
-    GraphSegment compile(String output, Task<?> wanted) {
-        return new GraphCompiler(encoder(), GraphOptions.DEFAULT).extend(Map.of(output, wanted));
-    }
-
-    OperationEncoder encoder() {
-        int version = replay == null ? ClusterVersion.OLDEST : graph.clusterVersion();
-        return new OperationEncoder(code.codec(), ProgramCode.NONE, () -> version);
-    }
-
-    /** A call that no earlier try has made. The values that it may depend on are recorded before it. */
-    Call newCall(GraphSegment segment, byte[] tasks) {
-        Call call = Objects.requireNonNull(replay).add(segment, tasks);
-        recordValues();
-        return call;
-    }
-
-    void recordValues() {
-        CallHistory known = Objects.requireNonNull(history);
-        for (byte[] block : known.values().drain()) {
-            GraphSegment marker = Markers.values(compile(Growth.SUBMITTED, Task.literal(block)));
-            graph.submit(new Call(known.nextId(), SegmentCodec.encode(marker)));
-        }
-    }
-
-    /** A call stays the same when changed code is accepted; but the name of a lambda may then be that of another one. */
-    private CallId idByContent(GraphSegment segment) {
-        List<OperationSpec> byName = segment.operationTable().stream()
-                .map(spec -> spec.lambda() ? spec : spec.withFingerprint(0))
-                .toList();
-        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(SegmentCodec.encode(segment.withOperationTable(byName))));
-        CallId first = new CallId(task, hash.getLong(), hash.getLong(), 0);
-        return new CallId(task, first.high(), first.low(), asked.merge(first, 1, Integer::sum) - 1);
     }
 
     /** The body has returned or thrown. */

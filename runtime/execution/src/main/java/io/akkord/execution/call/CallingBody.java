@@ -1,9 +1,11 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -121,16 +123,28 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     @Override
-    public String uniqueName(int task) {
-        return row.effectToken().text();
+    public EffectToken token(int task) {
+        return new EffectToken(row.effectToken().graph(), task);
+    }
+
+    @Override
+    public boolean isEffect() {
+        return row.options().effect();
+    }
+
+    @Override
+    public boolean isUnwanted() {
+        return row.isUnwanted;
     }
 
     /** If the supervisor does not let it pass it cancels the attempt, and the wait ends with that. */
     @Override
-    public void check(ToSupervisor.Diverged report) {
+    public void check(ToSupervisor.Diverged report, Deviation how) {
         requireNotUnwound();
         if (!passed.contains(report.question()) && !answers.containsKey(report.question())) {
-            await(new SuspendedException(report.question(), report, this));
+            ToSupervisor question =
+                    ClusterFeature.CALL_HEADERS.isIn(row.version) ? new ToSupervisor.Deviated(report, how) : report;
+            await(new SuspendedException(report.question(), question, this));
         }
         answers.remove(report.question());
         passed.add(report.question());
@@ -201,9 +215,15 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     private void await(SuspendedException wait) {
-        // A body that asks for something else each time would be replayed for ever.
+        // A body that asks for something else each time might be replayed for ever.
         boolean mayReplay = !row.isImpure() && answersTaken >= answers.size();
-        unwound = suspension().await(wait, mayReplay).orElse(null);
+        boolean isWorkflow = !isEffect()
+                && (row.isImpure()
+                        || Objects.requireNonNull(session).caller().naming().hasCalledEffects());
+        unwound = (isWorkflow
+                        ? WorkflowThreads.waiting(() -> suspension().await(wait, mayReplay))
+                        : suspension().await(wait, mayReplay))
+                .orElse(null);
         requireNotUnwound();
         if (!keepsStack && suspension().keepsStack()) {
             keepsStack = true;

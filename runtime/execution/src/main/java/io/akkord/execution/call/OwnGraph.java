@@ -1,7 +1,9 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,11 +24,21 @@ public interface OwnGraph {
     /** What a task's body knows of its calls; empty if the cluster's version is too old for a checked replay. */
     Optional<CallHistory> history(int task);
 
-    /** A name of a task that no task of another graph has, not even of a deleted one with the same id. */
-    String uniqueName(int task);
+    /** The token of a task. No task of another graph has it, not even of a deleted one with the same id. */
+    EffectToken token(int task);
 
-    /** Returns if a replay may go on without the calls that it has left out. */
-    void check(ToSupervisor.Diverged report);
+    /** Returns if a replay may go on although it departs from the earlier tries. */
+    void check(ToSupervisor.Diverged report, Deviation how);
+
+    /** Whether the body is an effect, whose own actions may be repeated with it. */
+    default boolean isEffect() {
+        return false;
+    }
+
+    /** Whether the body is an effect that was cancelled. */
+    default boolean isUnwanted() {
+        return false;
+    }
 
     default Instant now() {
         return Instant.now();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The bodies of a worker that have a thread of their own. Safe for use by several threads. */
 public final class ParkedBodies implements AutoCloseable {
 
-    /** Impure bodies cannot begin again instead, so that they get a thread until there are so many times the limit. */
+    /** A replay repeats what an impure body does by itself, so such bodies get a thread until there are so many times the limit. */
     private static final int TIMES_FOR_IMPURE = 16;
 
     private final int limit;

@@ -47,6 +47,20 @@ final class RecordedValues {
         }
     }
 
+    /** Whether some values were not kept, so that a replay may draw another number of them. */
+    boolean hasOverflowed() {
+        return overflowed;
+    }
+
+    /** Forgets the values of a kind that are not recorded yet. */
+    void forgetUnrecorded(String kind) {
+        int before = unrecorded.size();
+        unrecorded.removeIf(value -> value.getKey().equals(kind));
+        List<byte[]> values = byKind.getOrDefault(kind, new ArrayList<>());
+        values.subList(values.size() - (before - unrecorded.size()), values.size())
+                .clear();
+    }
+
     /** Takes the values that are not recorded yet, as blocks that each fit a call. */
     List<byte[]> drain() {
         List<byte[]> blocks = new ArrayList<>();

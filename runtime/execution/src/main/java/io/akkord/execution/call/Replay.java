@@ -1,7 +1,10 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.Awaited;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.CallHeader;
+import io.akkord.core.graph.growth.CallHeader.Position;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.replay.CallText;
@@ -15,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Matches the calls of one run of a body against its {@link CallHistory}. A call is the first unmatched one with its {@link
  * CallIdentity}. Identities are computed only once a call is not, byte for byte, the next one of the history.
+ *
+ * <p>Clock readings, random values and timers of different lengths can be told apart only by their order. Each call therefore records how
+ * many of them came before it, and a replay that arrives there with other numbers has diverged.
  */
 final class Replay {
+
+    /** Stands for the shape of a call in a report that only its position differs. Real shapes are odd. */
+    private static final long SHIFTED = 2;
 
     private final CallHistory history;
     private final List<EarlierCall> calls;
@@ -37,7 +45,11 @@ final class Replay {
     /** The unmatched places that the graph has not been told of. */
     private final BitSet unreported = new BitSet();
 
-    private final Map<String, Long> drawn = new HashMap<>();
+    private final Draws draws;
+
+    /** The places of the timers that this run has matched with another length, by their recorded lengths. */
+    private final Map<List<Awaited>, Integer> changedTimers = new HashMap<>();
+
     private @Nullable Map<ByteBuffer, Deque<Integer>> byIdentity;
 
     /** The latest place that this run has come to. */
@@ -48,37 +60,129 @@ final class Replay {
         this.calls = history.calls();
         this.code = code;
         this.graph = graph;
+        this.draws = new Draws(history.values(), code.codec());
         unmatched.set(0, calls.size());
         unreported.set(0, calls.size());
     }
 
+    Draws draws() {
+        return draws;
+    }
+
     /** The earlier call that these tasks repeat; empty if they are new. */
-    Optional<Call> match(byte[] tasks) {
-        int place = placeOf(tasks);
+    Optional<Call> match(CallTasks tasks) {
+        List<Awaited> timers = tasks.timers();
+        int place = placeOf(tasks, timers);
+        boolean isChanged = place >= 0 && !timers.isEmpty() && !timers.equals(timersAt(place));
+        Integer taken = place < 0 || isChanged ? changedTimers.remove(timers) : null;
+        if (taken != null && isInsertedBefore(taken, tasks)) {
+            return Optional.of(callAt(taken));
+        }
         if (place < 0) {
             return Optional.empty();
         }
         unmatched.clear(place);
         unreported.clear(place);
         reached = Math.max(reached, place);
-        return Optional.of(new Call(calls.get(place).id(), calls.get(place).tasks()));
+        requirePosition(place);
+        if (isChanged && hasHeader(place)) {
+            changedTimers.put(timersAt(place), place);
+        }
+        if (!timers.isEmpty()) {
+            draws.setsTimer();
+        }
+        return Optional.of(callAt(place));
     }
 
-    private int placeOf(byte[] tasks) {
+    private int placeOf(CallTasks tasks, List<Awaited> timers) {
         int first = unmatched.nextSetBit(0);
-        if (first < 0 || Arrays.equals(calls.get(first).tasks(), tasks)) {
+        if (first < 0
+                || (Arrays.equals(CallHeader.tasksOf(calls.get(first).tasks()), tasks.encoded())
+                        && (timers.isEmpty() || isNextTimer(first)))) {
             return first;
         }
-        CallIdentity identity = CallIdentity.of(tasks, code);
+        CallIdentity identity = CallIdentity.of(tasks.encoded(), code);
         Deque<Integer> equal = byIdentity().getOrDefault(identity.hash(), new ArrayDeque<>());
         while (!equal.isEmpty() && !unmatched.get(equal.element())) {
             equal.remove();
         }
         if (!equal.isEmpty()) {
-            return equal.remove();
+            return timers.isEmpty() || !hasHeader(equal.element()) ? equal.element() : placeOfTimer(equal, timers);
         }
         int expected = expected();
-        return Arrays.stream(calls.get(expected).sameAs()).anyMatch(shape -> shape == identity.shape()) ? expected : -1;
+        return isEquated(expected, identity.shape()) ? expected : -1;
+    }
+
+    /**
+     * A timer is the recorded one with its number, whatever its length. If it has the length of the timer right behind that one
+     * instead, a timer was removed, which the position of the match reveals.
+     */
+    private int placeOfTimer(Deque<Integer> equal, List<Awaited> timers) {
+        int place = equal.stream()
+                .filter(unmatched::get)
+                .filter(this::isNextTimer)
+                .findFirst()
+                .orElse(equal.element());
+        return IntStream.iterate(place, next -> unmatched.get(next) && equal.contains(next), next -> next + 1)
+                .filter(next -> timers.equals(timersAt(next)))
+                .findFirst()
+                .orElse(place);
+    }
+
+    private boolean isNextTimer(int place) {
+        return !hasHeader(place)
+                || positionAt(place).timers() == draws.position().timers();
+    }
+
+    /**
+     * An inserted timer looks like a changed one until the run sets the original timer too. Returns true if an operator has decided
+     * that this is the case, and false if the run may set a further timer.
+     */
+    private boolean isInsertedBefore(int taken, CallTasks timer) {
+        long shape = CallIdentity.of(timer.encoded(), code).shape();
+        if (!isEquated(taken, shape)) {
+            ask(
+                    List.of(calls.get(taken).id()),
+                    "sets a timer with the length of a recorded one that an inserted or changed timer has taken",
+                    shape,
+                    Deviation.REPEATS_TIMER);
+        }
+        return isEquated(taken, shape);
+    }
+
+    private void requirePosition(int place) {
+        Position recorded = positionAt(place);
+        draws.shiftFrom(recorded).ifPresent(shift -> {
+            if (!isEquated(place, SHIFTED)) {
+                String call = CallText.of(CallTasks.of(calls.get(place)).segment());
+                ask(
+                        List.of(calls.get(place).id()),
+                        CallText.calling(call) + " after " + shift,
+                        SHIFTED,
+                        Deviation.SHIFTS);
+            }
+            draws.moveTo(recorded);
+        });
+    }
+
+    private Call callAt(int place) {
+        return new Call(calls.get(place).id(), calls.get(place).tasks());
+    }
+
+    private boolean hasHeader(int place) {
+        return CallHeader.isPresentIn(calls.get(place).tasks());
+    }
+
+    private Position positionAt(int place) {
+        return CallHeader.of(calls.get(place).tasks()).position();
+    }
+
+    private List<Awaited> timersAt(int place) {
+        return CallTasks.of(calls.get(place)).timers();
+    }
+
+    private boolean isEquated(int place, long shape) {
+        return Arrays.stream(calls.get(place).sameAs()).anyMatch(same -> same == shape);
     }
 
     private Map<ByteBuffer, Deque<Integer>> byIdentity() {
@@ -100,21 +204,25 @@ final class Replay {
     }
 
     /** Names a new call, once the graph allows it. */
-    Call add(GraphSegment segment, byte[] tasks) {
+    Call add(CallTasks tasks, byte[] encoded) {
         if (hasSkipped()) {
             report(
-                    CallText.calling(CallText.of(segment)),
-                    CallIdentity.of(tasks, code).shape());
+                    CallText.calling(CallText.of(tasks.segment())),
+                    CallIdentity.of(tasks.encoded(), code).shape(),
+                    tasks.deviation());
         }
-        Call call = history.add(tasks);
+        Call call = history.add(encoded);
         reached = calls.size() - 1;
+        if (!tasks.timers().isEmpty()) {
+            draws.setsTimer();
+        }
         return call;
     }
 
     /** Returns if the body may end. */
-    void end(String how) {
+    void end(String instead, Deviation how) {
         if (hasSkipped()) {
-            report(how, 0);
+            report(instead, 0, how);
         }
     }
 
@@ -122,15 +230,31 @@ final class Replay {
         return !unreported.isEmpty() && history.check() != ReplayCheck.NEVER;
     }
 
-    private void report(String instead, long shape) {
+    /** A pure computation is allowed in front of a wait, but the next call that is not must be checked against that wait again. */
+    private void report(String instead, long shape, Deviation how) {
         List<CallId> skipped = IntStream.concat(IntStream.of(expected()), unreported.stream())
                 .distinct()
                 .mapToObj(place -> calls.get(place).id())
                 .toList();
-        graph.check(history.question(skipped, instead, shape));
+        ask(skipped, instead, shape, how);
         if (history.check() == ReplayCheck.ONCE) {
-            unreported.clear();
+            IntStream.of(unreported.stream().toArray())
+                    .filter(place -> how != Deviation.COMPUTES
+                            || CallTasks.of(calls.get(place)).deviation() == Deviation.COMPUTES)
+                    .forEach(unreported::clear);
         }
+    }
+
+    private void ask(List<CallId> about, String instead, long shape, Deviation how) {
+        if (history.check() != ReplayCheck.NEVER) {
+            graph.check(history.question(about, instead, shape), how);
+        }
+    }
+
+    /** Whether a try from before calls had headers has made further calls from this point on. */
+    boolean isBehindFormerRelease() {
+        int next = unmatched.nextSetBit(reached + 1);
+        return next >= 0 && !hasHeader(next);
     }
 
     /** Whether an earlier try has made further calls from this point on. */
@@ -145,13 +269,13 @@ final class Replay {
     boolean hasCarriedOut(Call marker) {
         return history.check() == ReplayCheck.NEVER
                 || history.isFollowed(marker.id())
-                || recorded(noteOf(marker), 0).isPresent();
+                || draws.recorded(noteOf(marker), 0).isPresent();
     }
 
     /** The action of a marker has just been carried out. */
     void carriedOut(Call marker) {
         if (!history.isOfThisAttempt(marker.id())) {
-            remember(noteOf(marker), true);
+            draws.remember(noteOf(marker), true);
         }
     }
 
@@ -163,24 +287,5 @@ final class Replay {
     boolean hasPassedUnrecorded() {
         int next = unmatched.nextSetBit(reached + 1);
         return next >= 0 && !calls.get(next).id().hasNumber();
-    }
-
-    /** The next value of a kind: the recorded one if there is one. */
-    <T> T draw(String kind, Supplier<T> fresh) {
-        long place = drawn.getOrDefault(kind, 0L);
-        T value = this.<T>recorded(kind, place).orElseGet(() -> remember(kind, fresh.get()));
-        drawn.put(kind, place + 1);
-        return value;
-    }
-
-    @SuppressWarnings("unchecked") // a kind has one type
-    <T> Optional<T> recorded(String kind, long place) {
-        return history.values().find(kind, place).map(encoded ->
-                (T) code.codec().decodeOwn(encoded));
-    }
-
-    <T> T remember(String kind, T value) {
-        history.values().add(kind, () -> code.codec().encode(value));
-        return value;
     }
 }

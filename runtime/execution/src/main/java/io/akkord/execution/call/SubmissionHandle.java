@@ -1,6 +1,5 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -24,13 +23,23 @@ final class SubmissionHandle<T> extends BodyHandle<T> {
     private final Call call;
     private @Nullable CompletionStage<Map<String, Object>> outcome;
 
-    /** Submits them. */
-    SubmissionHandle(Caller caller, Supplier<Session> outer, Graph tasks, Function<Map<String, Object>, T> shape) {
+    private boolean isAwaited;
+
+    SubmissionHandle(
+            Caller caller,
+            Supplier<Session> outer,
+            Call call,
+            List<String> outputs,
+            Function<Map<String, Object>, T> shape) {
         this.caller = caller;
         this.outer = outer;
-        this.outputs = List.copyOf(tasks.outputs().keySet());
+        this.outputs = outputs;
         this.shape = shape;
-        this.call = caller.submit(Outputs.asOne(tasks.outputs().values()));
+        this.call = call;
+    }
+
+    boolean isAwaited() {
+        return isAwaited;
     }
 
     @Override
@@ -63,6 +72,11 @@ final class SubmissionHandle<T> extends BodyHandle<T> {
     }
 
     private CompletionStage<Map<String, Object>> outcome(@Nullable Duration limit) {
+        if (!isAwaited) {
+            caller.requireRunning();
+            caller.awaits(call);
+            isAwaited = true;
+        }
         if (outcome == null) {
             outcome = caller.outcome(() -> Outputs.byName(outputs, caller.answer(call, limit)));
         }

@@ -9,7 +9,8 @@ public interface Suspension {
     /**
      * Waits in the body's thread until the call is answered and the body has a slot again.
      *
-     * @param mayReplay whether the body is pure and has repeated all of its earlier calls
+     * @param mayReplay whether a replay is harmless, because the body is pure and has repeated all of its earlier calls. Other
+     * bodies are unwound only as a last resort.
      * @return the exception with which the body must unwind instead; that is {@code wait} if it is to be replayed
      */
     Optional<Exception> await(SuspendedException wait, boolean mayReplay);

@@ -1,6 +1,5 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.AkkordException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -8,7 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a body keep its thread at its first wait, while the slot gets another one. If too many bodies have done so, a pure one is
+ * Lets a body keep its thread at its first wait, while the slot gets another one. If too many bodies have done so, it is
  * unwound instead and replayed later, as functions in Bazel's Skyframe are.
  */
 public final class ThreadSuspension implements Suspension {
@@ -27,7 +26,7 @@ public final class ThreadSuspension implements Suspension {
         if (keepsStack()) {
             own().handBack(null, wait);
         } else if (!keepThread(wait, mayReplay)) {
-            return Optional.of(mayReplay ? wait : tooMany());
+            return Optional.of(wait);
         }
         return own().park() ? Optional.empty() : Suspension.abandoned();
     }
@@ -40,13 +39,6 @@ public final class ThreadSuspension implements Suspension {
             parked.ended(own);
         }
         return keepsStack();
-    }
-
-    private static AkkordException tooMany() {
-        return new AkkordException(
-                "the worker has no thread left for a task that waits, and this task cannot be replayed"
-                        + " later, because it is not pure; return the tasks from flatMap instead of waiting for"
-                        + " them, or raise akkord.worker.waiting-limit");
     }
 
     private Coroutine own() {

@@ -11,6 +11,7 @@ import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
@@ -19,13 +20,18 @@ import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.call.ProgramCalls;
+import io.akkord.execution.call.WorkflowThreads;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -69,27 +75,49 @@ public abstract class ClientSession implements Session, RuntimeSession {
         return graphs.endCalls();
     }
 
-    /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
+    /** A task of this node would keep the slot that a graph of its own may need, so it gets one only for harmless work that its graph refuses. */
     @Override
     public <T> T compute(Task<T> task) {
-        return inOwnGraph(own -> own.compute(task), () -> graphs.compute(task));
+        return inOwnGraph(task, own -> own.compute(task), () -> graphs.compute(task));
     }
 
-    private <T> T inOwnGraph(Function<Session, T> call, Supplier<T> otherwise) {
+    private <T> T inOwnGraph(Task<T> task, Function<Session, T> call, Supplier<T> otherwise) {
         if (!isInTask()) {
+            refuseHelperThread(() -> ProgramCalls.mayAct(List.of(task)));
             return otherwise.get();
         }
         try {
             return call.apply(Session.current());
         } catch (GraphRejectedException unfit) {
+            if (workflow().isPresent() && ProgramCalls.mayAct(List.of(task))) {
+                throw unfit;
+            }
             return otherwise.get();
+        }
+    }
+
+    /** Returns the calls of the workflow method that this thread runs, which must record whatever has consequences. */
+    private Optional<ProgramCalls> workflow() {
+        return isInTask() ? ProgramCalls.ofCurrentTask() : Optional.empty();
+    }
+
+    /** Returns the session that must record an action instead of this one. */
+    private Optional<Session> recording() {
+        refuseHelperThread(() -> true);
+        return workflow().map(ProgramCalls::session);
+    }
+
+    private static void refuseHelperThread(BooleanSupplier hasConsequences) {
+        if (WorkflowThreads.isHelper() && hasConsequences.getAsBoolean()) {
+            throw new IllegalStateException(
+                    "a workflow method makes this call from another thread, such as one of a parallel stream, where it cannot be"
+                            + " recorded and a replay would repeat it; make it in the method's own thread, and pass tasks to compute as a list to run them concurrently");
         }
     }
 
     @Override
     public <T> T compute(Task<T> task, Duration limit) {
-
-        return inOwnGraph(own -> own.compute(task, limit), () -> graphs.compute(task, limit));
+        return inOwnGraph(task, own -> own.compute(task, limit), () -> graphs.compute(task, limit));
     }
 
     @Override
@@ -99,47 +127,98 @@ public abstract class ClientSession implements Session, RuntimeSession {
 
     @Override
     public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        return graphs.submit(task, options);
+        if (options.id().filter(id -> StandingGraphs.isEntity(id.value())).isPresent()
+                && workflow().isPresent()) {
+            // The caller is about to wait for the entity, which needs its slot.
+            return Session.current().submit(task, options);
+        }
+        return submit(Graph.of(task), options, GraphStarter::only);
     }
 
     @Override
     public GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
-        return graphs.submit(graph, options);
+        return submit(graph, options, outputs -> outputs);
+    }
+
+    private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+        refuseHelperThread(() ->
+                options.id().isPresent() || ProgramCalls.mayAct(graph.outputs().values()));
+        ProgramCalls workflow =
+                workflow().filter(any -> !GraphStarter.isRequestToStream(graph)).orElse(null);
+        return workflow == null
+                ? graphs.submit(graph, options, shape)
+                : workflow.submit(
+                        graph, options, named -> graphs.submit(graph, named, shape), id -> graphs.attach(id, shape));
     }
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return graphs.attach(id);
+        return graphs.attach(id, outputs -> outputs);
     }
 
+    /** A replay finds a named graph again, with the tasks that it has been given. */
     @Override
     public OpenGraph open(GraphOptions options) {
-        return graphs.open(options);
+        Optional<ProgramCalls> workflow = options.id().isPresent() ? Optional.empty() : workflow();
+        return graphs.open(
+                options,
+                task -> workflow.ifPresent(calls -> calls.refuseEffects(task, "added to an unnamed open graph")));
     }
 
     @Override
     public void delete(GraphId graph) {
-        requests.delete(graph);
+        recording().ifPresentOrElse(own -> own.delete(graph), () -> requests.delete(graph));
     }
 
     @Override
     public void signal(GraphId graph, String name, Object value) {
-        requests.signal(graph, gateway.runtime().unique(), name, value, encoder());
+        recording()
+                .ifPresentOrElse(
+                        own -> own.signal(graph, name, value),
+                        () -> requests.signal(graph, gateway.runtime().unique(), name, value, encoder()));
     }
 
     @Override
     public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
-        requests.signal(graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder());
+        recording()
+                .ifPresentOrElse(
+                        own -> own.signal(graph, name, value, idempotencyKey),
+                        () -> requests.signal(
+                                graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder()));
+    }
+
+    @Override
+    public <T> Task<T> publish(String name, Task<T> task) {
+        return recording().map(own -> own.publish(name, task)).orElseGet(() -> Session.super.publish(name, task));
     }
 
     @Override
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        return requests.schedule(name, times, ScheduleState.compile(run, graphEncoder(ClusterVersion.NEWEST)));
+        return recording()
+                .map(own -> own.schedule(name, times, run))
+                .orElseGet(() -> requests.schedule(
+                        name, times, ScheduleState.compile(run, graphEncoder(ClusterVersion.NEWEST))));
     }
 
     @Override
     public <T> Task<T> scatter(T value) {
-        return requests.scatter(value, encoder());
+        return workflow()
+                .map(calls -> calls.session().scatter(value))
+                .orElseGet(() -> requests.scatter(value, encoder()));
+    }
+
+    @Override
+    public Instant now() {
+        return workflow().map(calls -> calls.session().now()).orElseGet(this::readClock);
+    }
+
+    protected Instant readClock() {
+        return Instant.now();
+    }
+
+    @Override
+    public UUID randomUUID() {
+        return workflow().map(calls -> calls.session().randomUUID()).orElseGet(UUID::randomUUID);
     }
 
     @Override
@@ -149,7 +228,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
 
     @Override
     public Session unrecorded() {
-        return this;
+        return isInTask() ? RuntimeSession.of(Session.current()).unrecorded() : this;
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +49,7 @@ final class ClusterOpenGraph implements OpenGraph {
     private final long life;
     private final GraphOptions options;
     private final GraphCompiler compiler;
+    private final Consumer<Task<?>> check;
     private long extensions;
     private CompletionStage<GraphStatus> last = CompletableFuture.completedFuture(null);
     /** Those sent last, by their number modulo the window. */
@@ -63,7 +65,9 @@ final class ClusterOpenGraph implements OpenGraph {
             GraphCompiler compiler,
             GraphId id,
             long life,
-            GraphOptions options) {
+            GraphOptions options,
+            Consumer<Task<?>> check) {
+        this.check = check;
         this.gateway = gateway;
         this.tasks = new ClusterTasks(gateway, fetcher, id);
         this.submitter = submitter;
@@ -81,6 +85,7 @@ final class ClusterOpenGraph implements OpenGraph {
 
     @Override
     public <T> TaskFuture<T> submit(Task<T> task) {
+        check.accept(task);
         TaskFuture<T> future = extend(task);
         gateway.runtime().settle();
         return future;

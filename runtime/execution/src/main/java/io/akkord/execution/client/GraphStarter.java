@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -46,6 +47,8 @@ final class GraphStarter {
 
     /** Outputs whose results are asked for with the submission. */
     private static final int MOST_EARLY = 4;
+
+    private static final String PREFIX = "g-";
 
     private final GatewayClient gateway;
     private final ValueCodec codec;
@@ -99,14 +102,6 @@ final class GraphStarter {
         return result.apply(submitted);
     }
 
-    <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        return submit(Graph.of(task), options, GraphStarter::only);
-    }
-
-    GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
-        return submit(graph, options, outputs -> outputs);
-    }
-
     private enum Purpose {
         /** The caller waits for the result. */
         CALL,
@@ -117,7 +112,7 @@ final class GraphStarter {
     /** A graph that is on its way. */
     private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, int version) {}
 
-    private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+    <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
         IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
         Submitted<T> submitted = submission.apply(ClusterVersion.NEWEST);
         return options.id().isPresent() ? acceptedInAnyVersion(submitted, submission) : accepted(submitted);
@@ -171,7 +166,7 @@ final class GraphStarter {
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
-    private static <T> T only(Map<String, Object> outputs) {
+    static <T> T only(Map<String, Object> outputs) {
         return (T) outputs.values().iterator().next();
     }
 
@@ -229,7 +224,11 @@ final class GraphStarter {
                 .flatMap(Task::key)
                 .filter(key -> StreamOwnership.roundOfRequest(key).isPresent())
                 .map(key -> key + ".")
-                .orElse("g-");
+                .orElse(PREFIX);
+    }
+
+    static boolean isRequestToStream(Graph graph) {
+        return !prefixOf(graph).equals(PREFIX);
     }
 
     private ValueEncoder encoderOf(GraphId id, int highestVersion) {
@@ -275,17 +274,18 @@ final class GraphStarter {
         return early;
     }
 
-    GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new ClusterGraphHandle<>(
-                gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
+    <T> GraphHandle<T> attach(GraphId id, Function<Map<String, Object>, T> shape) {
+        return new ClusterGraphHandle<>(gateway, fetcher, asked(id), shape, Optional.empty(), Map.of(), this::program);
     }
 
-    OpenGraph open(GraphOptions options) {
+    /** @param check may refuse each task that is submitted */
+    OpenGraph open(GraphOptions options, Consumer<Task<?>> check) {
         GraphId id = asked(names.of(options, "open-"));
         gateway.handedOut(id);
         GraphCompiler compiler = new GraphCompiler(
                 encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
-        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, compiler, id, incarnationOf(id), options);
+        return new ClusterOpenGraph(
+                gateway, fetcher, submitter, calls, compiler, id, incarnationOf(id), options, check);
     }
 
     /** A graph that is opened again must be given the tasks that it was given before. */

@@ -98,7 +98,7 @@ public class InlineSession extends ClientSession {
     }
 
     @Override
-    public Instant now() {
+    protected Instant readClock() {
         return Instant.ofEpochMilli(client.cluster.loop.wallMillis());
     }
 

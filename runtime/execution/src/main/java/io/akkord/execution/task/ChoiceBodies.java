@@ -44,7 +44,7 @@ final class ChoiceBodies {
                 return GrowingBody.inputAsResult(codec);
             }
             Object[] thrown = LiteralBlock.decode(literals).stream()
-                    .map(literal -> Failures.toThrowable(FailureCodec.read(new PackedReader(literal.value())), codec))
+                    .map(literal -> failure(literal, codec))
                     .toArray();
             return handler.get().runWith(thrown);
         }
@@ -63,6 +63,32 @@ final class ChoiceBodies {
         public boolean grows() {
             return true;
         }
+    }
+
+    /** The result is that of an earlier task. If that has failed, the literal is its failure. */
+    record Reuse(ValueCodec codec) implements TaskBody {
+
+        @Override
+        public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
+            if (inputs.length == 0) {
+                throw failure(LiteralBlock.decode(literals).get(0), codec);
+            }
+            return inputs[0];
+        }
+
+        @Override
+        public boolean sharesInputs() {
+            return true;
+        }
+
+        @Override
+        public boolean sharesResult() {
+            return true;
+        }
+    }
+
+    private static Throwable failure(LiteralBlock.Entry literal, ValueCodec codec) {
+        return Failures.toThrowable(FailureCodec.read(new PackedReader(literal.value())), codec);
     }
 
     private ChoiceBodies() {}

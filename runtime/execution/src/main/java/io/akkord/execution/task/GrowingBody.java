@@ -50,7 +50,7 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
             Object[] arguments = {
                 Bodies.gather(parts), Stream.of(wholes).map(Task::literal).toList()
             };
-            return withinLimit(Growth.compressed(body.encode(body.call.run(new byte[0], arguments), wholes)));
+            return body.withinLimit(Growth.compressed(body.encode(body.call.run(new byte[0], arguments), wholes)));
         }
 
         @Override
@@ -109,14 +109,13 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
         return SegmentCodec.encode(compiler.extend(Map.of(STAND_IN, task)));
     }
 
-    private static byte[] withinLimit(byte[] growth) {
-        if (growth.length > Growth.MOST_BYTES) {
+    private byte[] withinLimit(byte[] growth) {
+        Growth.excess(growth, version.getAsInt()).ifPresent(excess -> {
             throw new GraphRejectedException(
-                    "the tasks that were returned take " + growth.length + " bytes, and at most "
-                            + Growth.MOST_BYTES
-                            + " can be added at once; return fewer tasks and let those return the rest, and"
-                            + " pass large values as inputs or results instead of literals");
-        }
+                    "the tasks that were returned " + excess
+                            + "; return fewer tasks and let those return the rest, and pass large values as inputs or results instead of literals");
+        });
+
         return growth;
     }
 

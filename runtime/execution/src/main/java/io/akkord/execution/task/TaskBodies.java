@@ -128,12 +128,13 @@ public final class TaskBodies {
             case METHOD -> new MethodBody(() -> new Bodies.Call(code.resolve(spec), codec), codec);
             case ANSWER -> new AnswerBody(codec);
             case GATHER, EXCHANGE -> new Bodies.Gather(codec);
-            case CONSTANT, PART -> new Bodies.Constant(codec);
+            case CONSTANT, PART, SETTLE -> new Bodies.Constant(codec);
             case AWAIT -> new AwaitingBody(codec, stored);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
             case GROW -> growing(spec);
             case GROW_FROM_PARTS -> new GrowingBody.FromParts(growing(spec));
             case FIRST, WITHIN -> new ChoiceBodies.First();
+            case REUSE -> new ChoiceBodies.Reuse(codec);
             case RECOVER, ON_CANCEL -> new ChoiceBodies.Handling(() -> growing(spec), codec);
         };
     }

@@ -17,6 +17,8 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.BodySession;
 import io.akkord.execution.call.CallingBody;
 import io.akkord.execution.call.ThreadSuspension;
+import io.akkord.execution.call.Unwinding;
+import io.akkord.execution.call.WorkflowThreads;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.log.LoggedTry;
 import io.akkord.execution.result.ResultSnapshot;
@@ -108,15 +110,23 @@ final class TaskCalls {
 
     private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
         Object value;
+        boolean isWorkflow = task.isImpure() && !task.options().effect();
+        boolean isReplay = (present != null && task.isImpure())
+                || (task.earlier != null && !task.earlier.calls().isEmpty());
+        if (isWorkflow) {
+            WorkflowThreads.begin();
+        }
         try {
-            value = task.earlier == null || task.earlier.calls().isEmpty()
-                    ? runLogged(task, body, inputs)
-                    : replay(task, body, inputs);
+            value = isReplay ? replay(task, body, inputs) : runLogged(task, body, inputs);
         } catch (Throwable thrown) {
             if (present == null) {
                 throw thrown;
             }
             return present.ended(null, thrown);
+        } finally {
+            if (isWorkflow || present != null) {
+                WorkflowThreads.end();
+            }
         }
         return present == null ? value : present.ended(value, null);
     }
@@ -130,16 +140,18 @@ final class TaskCalls {
         Object value;
         try {
             value = runLogged(task, body, inputs);
-        } catch (Exception | LinkageError | AssertionError thrown) {
+        } catch (Unwinding unwound) {
+            throw unwound;
+        } catch (Throwable thrown) {
             if (failsForGood(task, thrown)
                     && !task.options().effect()
                     && !(thrown instanceof InterruptedException || thrown instanceof RescheduleException)
                     && !UndecodableException.dependsOnCode(thrown)) {
-                session.requireMayEnd("throws " + thrown.getClass().getName());
+                session.requireMayThrow(thrown);
             }
             throw thrown;
         }
-        session.requireMayEnd("returns");
+        session.requireMayReturn();
         return value;
     }
 

@@ -61,6 +61,8 @@ public final class TaskEnds {
         if (error instanceof MissingProgramException && run.execution().endedWithoutBody()) {
             core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
             missingCode.add(run.row().graphId());
+        } else if (error instanceof UnkeptResultException unkept) {
+            core.failed(run.row(), unkept.failure(worker.codec(run.row().graphId())), false);
         } else if (run.execution().isPastDeadline()) {
             late(run);
         } else {

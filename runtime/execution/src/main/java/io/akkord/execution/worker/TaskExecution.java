@@ -80,9 +80,28 @@ public final class TaskExecution {
             throw new CancellationException("the application is shutting down");
         }
         carrier.returned(value);
-        ResultEncoder.Encoded result = encoder.encode(task, value, body);
+        if (task.options().effect()) {
+            // A deadline must not turn an effect that has happened into a failure.
+            beginStoring();
+            if (isPastDeadline) {
+                Thread.interrupted();
+            }
+        }
+        ResultEncoder.Encoded result = encode(task, value, body);
         settle();
         return result;
+    }
+
+    private ResultEncoder.Encoded encode(TaskRow task, @Nullable Object value, TaskBody body)
+            throws UnkeptResultException {
+        try {
+            return encoder.encode(task, value, body);
+        } catch (RuntimeException unkept) {
+            if (!task.options().effect() || unkept instanceof CancellationException || task.isGone()) {
+                throw unkept;
+            }
+            throw new UnkeptResultException(unkept);
+        }
     }
 
     private @Nullable Object call(TaskRow task, TaskBody body) throws Throwable {

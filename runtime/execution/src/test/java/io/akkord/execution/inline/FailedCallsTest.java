@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -44,7 +45,9 @@ class FailedCallsTest {
     }
 
     private GraphStatus.State stateAfter(Task<Integer> task) {
-        return session.submit(task).status().toCompletableFuture().join().state();
+        GraphHandle<Integer> graph = session.submit(task);
+        graph.await();
+        return Results.await(graph.status()).state();
     }
 
     @Test
@@ -53,7 +56,7 @@ class FailedCallsTest {
     }
 
     @Test
-    void itsHandleCancelsIt() {
-        assertThat(stateAfter(Task.call(FailedCallsTest::cancelling))).isEqualTo(GraphStatus.State.FAILED);
+    void aCaughtFailureOfASubmissionDoesNotFailTheGraph() {
+        assertThat(stateAfter(Task.call(FailedCallsTest::cancelling))).isEqualTo(GraphStatus.State.COMPLETED);
     }
 }

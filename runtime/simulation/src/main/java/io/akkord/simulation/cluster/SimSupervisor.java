@@ -181,7 +181,12 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
     }
 
     private boolean isExpected(String warning) {
-        return Stream.of("has diverged", "not been read", " has failed: ", SimStorage.UNAVAILABLE)
+        return Stream.of(
+                                "has diverged",
+                                "not been read",
+                                "the cancellation replaced",
+                                " has failed: ",
+                                SimStorage.UNAVAILABLE)
                         .anyMatch(warning::contains)
                 || Stream.of(Condition.values()).anyMatch(condition -> warning.contains(": " + condition.word() + ": "))
                 || (warning.contains("the next attempt")

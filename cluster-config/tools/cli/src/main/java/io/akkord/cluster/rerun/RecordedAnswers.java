@@ -1,9 +1,11 @@
 package io.akkord.cluster.rerun;
 
+import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -30,12 +32,12 @@ record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<C
     }
 
     @Override
-    public String uniqueName(int task) {
-        return id + "-" + task;
+    public EffectToken token(int task) {
+        return new EffectToken(id.value(), task);
     }
 
     @Override
-    public void check(ToSupervisor.Diverged report) {}
+    public void check(ToSupervisor.Diverged report, Deviation how) {}
 
     @Override
     public @Nullable Object answer(Call call) {

@@ -6,6 +6,7 @@ import io.akkord.core.graph.CallId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,21 @@ public final class CallTable {
     private final List<byte[]> segments = new ArrayList<>();
     private final List<IntList> tasks = new ArrayList<>();
     private final IntColumn answers = new IntColumn();
+    private final List<CallHeader> headers = new ArrayList<>();
+    private final Map<CallHeader.Role, BitSet> byRole = new EnumMap<>(CallHeader.Role.class);
     private final BitSet submissions = new BitSet();
+
+    /** The submissions whose failures go to their bodies. */
+    private final BitSet observed = new BitSet();
+
     private final Map<Integer, IntList> byCaller = new HashMap<>();
     /** By task, up to the last one that a call has brought. */
     private final IntColumn owners = new IntColumn();
 
-    int add(CallId id, byte[] segment, boolean submission) {
+    int add(CallId id, byte[] segment, CallHeader header, boolean submission) {
+        headers.add(header);
+        header.roles().forEach(role -> byRole.computeIfAbsent(role, any -> new BitSet())
+                .set(ids.size()));
         segments.add(segment);
         tasks.add(new IntList(1));
         submissions.set(ids.size(), submission);
@@ -62,7 +72,7 @@ public final class CallTable {
         return ids.get(call);
     }
 
-    /** The encoded tasks that a call asked for. */
+    /** The encoded call, with its header. */
     public byte[] segment(int call) {
         return segments.get(call);
     }
@@ -93,9 +103,44 @@ public final class CallTable {
         return submissions.get(call);
     }
 
-    /** Whether the failure of a task is one of its graph; else it is for the body to judge that has computed it. */
+    /** From now on the body judges the failure of a submission. */
+    public void observe(int call) {
+        observed.set(call);
+    }
+
+    /** Whether the failure of a task is one of its graph. Otherwise the body that has called for it judges it. */
     public boolean failsGraph(int task) {
-        return of(task) == NONE || isSubmission(of(task));
+        int call = of(task);
+        return call == NONE
+                || is(call, CallHeader.Role.UNDO)
+                || (isSubmission(call) && !observed.get(call) && !is(call, CallHeader.Role.STEP));
+    }
+
+    public CallHeader header(int call) {
+        return headers.get(call);
+    }
+
+    public boolean is(int call, CallHeader.Role role) {
+        return call != NONE && header(call).is(role);
+    }
+
+    /** The calls of all tasks that have a role. */
+    public IntStream with(CallHeader.Role role) {
+        BitSet calls = byRole.get(role);
+        return calls == null ? IntStream.empty() : calls.stream();
+    }
+
+    /** Whether a task has started a step of a saga. */
+    public boolean hasSaga(int task) {
+        return by(task).anyMatch(call -> is(call, CallHeader.Role.STEP));
+    }
+
+    /** The call that a task has made or begun to wait for last; {@link #NONE} if there is none. */
+    public int awaitedLastBy(int task) {
+        int last = lastBy(task);
+        return is(last, CallHeader.Role.AWAIT)
+                ? find(header(last).subjects().get(0).call())
+                : last;
     }
 
     /** The calls of all tries of a task. */

@@ -31,6 +31,11 @@ public record Decided(int vertex, int input, byte[] failure) {
                 vertex, FAILED, FailureCodec.write(new PackedWriter(), failure).toBytes());
     }
 
+    /** The literal of the task is this encoded value. */
+    public static Decided giving(int vertex, byte[] value) {
+        return new Decided(vertex, FAILED, value);
+    }
+
     public static Decided cleaningUp(int vertex) {
         return new Decided(vertex, CANCELLED, new byte[0]);
     }

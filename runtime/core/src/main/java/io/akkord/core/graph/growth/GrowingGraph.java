@@ -1,17 +1,23 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.LongList;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.graph.SegmentCheck;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.message.Completions;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +38,7 @@ public final class GrowingGraph implements Vertices {
     private final CallTable calls = new CallTable();
     private final MergedTasks merged = new MergedTasks();
     private final Numbering numbering;
+    private final CalledTasks calledTasks;
     /** Where the answers of calls come from. */
     private final LongList answers = new LongList();
 
@@ -42,6 +49,12 @@ public final class GrowingGraph implements Vertices {
     public GrowingGraph(CompiledGraph graph) {
         this.graph = graph;
         this.numbering = new Numbering(graph, calls, merged);
+        this.calledTasks = new CalledTasks(calls, numbering, merged);
+    }
+
+    @Override
+    public CalledTasks calledTasks() {
+        return calledTasks;
     }
 
     /** Whether there is, or was, a task that grows, or a call. */
@@ -148,22 +161,60 @@ public final class GrowingGraph implements Vertices {
      * @throws IllegalArgumentException if it does not fit; nothing has changed then
      */
     public NextSegment called(CallId id, byte[] tasks) {
+        CallHeader header = CallHeader.of(tasks);
         GraphSegment segment = Growth.ofCall(tasks);
-        requireNewKeys(segment.keys());
+        Map<Integer, Long> reused = reused(header);
+        BitSet needed = CalledTasks.needed(segment, reused::containsKey);
+        requireNewKeys(IntStream.range(0, segment.keys().size())
+                .filter(at -> needed.get(segment.keyedTasks()[at]) && !reused.containsKey(segment.keyedTasks()[at]))
+                .mapToObj(segment.keys()::get)
+                .toList());
         merged.requireOwnEffects(id.task(), segment);
         merged.note(id.task(), segment);
         client = clientNumbers();
-        int call = calls.add(id, tasks, segment.outputNames().contains(Growth.SUBMITTED));
+        int call = calls.add(id, tasks, header, segment.outputNames().contains(Growth.SUBMITTED));
         SenderNumbers numbers = new SenderNumbers(0, 0, 0);
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(segment, numbers, id.task(), call, draft);
+        take(segment, numbers, id.task(), call, draft, (index, task) -> {
+            if (header.is(CallHeader.Role.SETTLE)) {
+                return insteadOf(task, OperationSpec.Kind.SETTLE, draft);
+            }
+            Long earlier = reused.get(index);
+            if (!needed.get(index)) {
+                return null;
+            }
+            return earlier == null ? task : insteadOf(task, OperationSpec.Kind.REUSE, draft, earlier);
+        });
+        calledTasks.add(
+                header,
+                IntStream.range(0, segment.taskCount())
+                        .mapToLong(index -> reused.getOrDefault(index, numbers.task(index)))
+                        .toArray());
         long answer = numbers.task(segment.outputs()[0]);
+
         numbering.add(LateTask.output(answer, null, call), draft);
         answers.add(answer);
         if (!calls.isSubmission(call)) {
             numbering.constituents.add(id.task(), answer);
         }
         return draft.toNext();
+    }
+
+    /** Returns the sources of the earlier tasks that a call reuses, by their indexes in the call. */
+    private Map<Integer, Long> reused(CallHeader header) {
+        if (!Stream.concat(header.subjects().stream(), header.reuses().stream().map(CallHeader.Reuse::earlier))
+                .allMatch(calledTasks::exists)) {
+            throw new IllegalArgumentException("the call refers to a task that the graph does not have");
+        }
+        return header.reuses().stream()
+                .collect(Collectors.toMap(
+                        CallHeader.Reuse::index, reuse -> calledTasks.source(reuse.earlier()), (one, other) -> one));
+    }
+
+    private static LateTask insteadOf(LateTask task, OperationSpec.Kind choice, SegmentDraft draft, long... inputs) {
+        int operation = draft.operation(OperationSpec.choosing(choice), new SenderNumbers(0, 0, 0));
+        return new LateTask(
+                operation, draft.options(TaskOptions.DEFAULT), inputs, PartColumn.NONE, new byte[0], null, task.call);
     }
 
     /**
@@ -210,7 +261,23 @@ public final class GrowingGraph implements Vertices {
         }
     }
 
+    /** Gives the task that joins the graph for the one with an index in its segment, or null if none does. */
+    private interface Substitution {
+        @Nullable
+        LateTask of(int index, LateTask task);
+    }
+
     private void take(GraphSegment segment, SenderNumbers numbers, int parent, int call, SegmentDraft draft) {
+        take(segment, numbers, parent, call, draft, (index, task) -> task);
+    }
+
+    private void take(
+            GraphSegment segment,
+            SenderNumbers numbers,
+            int parent,
+            int call,
+            SegmentDraft draft,
+            Substitution substitution) {
         segment.operationTable().forEach(spec -> numbers.addOperation(draft.operation(spec, numbers)));
         segment.optionsTable().forEach(value -> numbers.addOptions(draft.options(value)));
         if (segment.operationTable().stream().anyMatch(spec -> spec.kind().chooses())) {
@@ -223,20 +290,26 @@ public final class GrowingGraph implements Vertices {
             long[] inputs = Arrays.stream(segment.inputs(), segment.inputOffsets()[i], segment.inputOffsets()[i + 1])
                     .mapToLong(numbers::task)
                     .toArray();
-            LateTask task = new LateTask(
-                    numbers.operation(segment.operations()[i]),
-                    numbers.options(segment.options()[i]),
-                    inputs,
-                    segment.partsOf(i),
-                    segment.literalsOf(i),
-                    hasKey ? segment.keys().get(keyed) : null,
-                    call);
+            LateTask task = substitution.of(
+                    i,
+                    new LateTask(
+                            numbers.operation(segment.operations()[i]),
+                            numbers.options(segment.options()[i]),
+                            inputs,
+                            segment.partsOf(i),
+                            segment.literalsOf(i),
+                            hasKey ? segment.keys().get(keyed) : null,
+                            call));
+            keyed += hasKey ? 1 : 0;
+            if (task == null) {
+                numbers.addTask(CalledTasks.LEFT_OUT);
+                continue;
+            }
             task.parent = parent;
             OperationSpec.Kind kind = draft.kind(task.operation, graph);
             task.choice = kind.chooses() ? kind : null;
             hasChoices |= kind.chooses();
             task.merged = Arrays.binarySearch(segment.merged(), segment.firstTask() + i) >= 0;
-            keyed += hasKey ? 1 : 0;
             numbers.addTask(numbering.add(task, draft));
         }
     }

@@ -1,12 +1,15 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -16,8 +19,10 @@ import java.util.zip.InflaterInputStream;
  */
 public final class Growth {
 
-    /** A growth travels and is journaled as a whole, and an event has up to a megabyte. */
-    public static final int MOST_BYTES = 256 * 1024;
+    /** A growth or a call travels and is journaled as a whole. This leaves room for three arguments of 16 MiB. */
+    private static final int MOST_BYTES = 64 << 20;
+
+    private static final int MOST_BYTES_OF_OLD_CLUSTERS = 256 << 10;
 
     /** The name of the output of what a body submits. That of what it computes, or returns, is empty. */
     public static final String SUBMITTED = "submitted";
@@ -31,6 +36,21 @@ public final class Growth {
     private static final int MOST_INFLATED_BYTES = 64 << 20;
 
     private Growth() {}
+
+    /** Says by how much encoded tasks exceed what a task can add at once; empty if they fit. */
+    public static Optional<String> excess(byte[] tasks, int clusterVersion) {
+        boolean isLarge = ClusterFeature.LARGE_CALLS.isIn(clusterVersion);
+        int most = isLarge ? MOST_BYTES : MOST_BYTES_OF_OLD_CLUSTERS;
+        return tasks.length <= most
+                ? Optional.empty()
+                : Optional.of("take " + tasks.length + " bytes with their arguments, and at most " + most
+                        + " can be added at once" + (isLarge ? "" : " until you run \"akkord upgrade\""));
+    }
+
+    /** Encodes an array of bytes as {@code ValueCodec} does. */
+    public static byte[] asValue(byte[] bytes) {
+        return new PackedWriter().oneByte(BYTES).bytes(bytes).toBytes();
+    }
 
     /** Compresses an encoded segment. Only kinds of tasks that no earlier release knows may return this form. */
     public static byte[] compressed(byte[] segment) {
@@ -66,9 +86,9 @@ public final class Growth {
         return standingAlone(inflated(in.bytes()), inputs);
     }
 
-    /** The segment of a call, which reads nothing of the graph. */
-    static GraphSegment ofCall(byte[] tasks) {
-        return standingAlone(tasks, 0);
+    /** The segment of an encoded call, which reads nothing of the graph. */
+    public static GraphSegment ofCall(byte[] call) {
+        return standingAlone(CallHeader.tasksOf(call), 0);
     }
 
     private static GraphSegment standingAlone(byte[] encoded, int inputs) {

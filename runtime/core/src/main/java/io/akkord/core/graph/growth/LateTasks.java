@@ -97,10 +97,11 @@ public final class LateTasks {
         return Optional.ofNullable(vertex < 0 ? late.get(~vertex) : null).map(task -> task.choice);
     }
 
-    /** Whether a vertex is an open choice that recovers from this failure. */
+    /** Whether a vertex is an open choice that recovers from this failure, or takes it over into another call. */
     public boolean recovers(int vertex, Failure failure) {
-        if (!choice(vertex).equals(Optional.of(OperationSpec.Kind.RECOVER))) {
-            return false;
+        OperationSpec.Kind kind = choice(vertex).orElse(null);
+        if (kind != OperationSpec.Kind.RECOVER) {
+            return kind == OperationSpec.Kind.REUSE;
         }
         PackedReader type =
                 new PackedReader(LiteralBlock.decode(of(vertex).literals).get(0).value());

@@ -21,10 +21,12 @@ final class MergedTasks {
 
     private final BitSet merged = new BitSet();
 
-    /** By task, up to the last that has grown: the client's task from which it descends. */
+    /** By task, up to the last that has grown: the client's task from which it descends, and its own parent. */
     private final IntColumn roots = new IntColumn();
 
-    /** The client's tasks from which an effect descends. */
+    private final IntColumn parents = new IntColumn();
+
+    /** The tasks from which an effect descends. */
     private final BitSet withEffects = new BitSet();
 
     void mark(int task) {
@@ -36,6 +38,8 @@ final class MergedTasks {
         if (parent != CLIENT) {
             roots.addRepeated(CLIENT, task - roots.size());
             roots.add(rootOf(parent));
+            parents.addRepeated(CLIENT, task - parents.size());
+            parents.add(parent);
         }
         merged.set(task, isMerged || (parent != CLIENT && merged.get(parent)));
     }
@@ -47,9 +51,16 @@ final class MergedTasks {
 
     /** Notes the effects among the tasks that a parent has returned or called. */
     void note(int parent, GraphSegment segment) {
-        if (hasEffect(segment)) {
-            withEffects.set(rootOf(parent));
+        int task = hasEffect(segment) ? parent : CLIENT;
+        while (task != CLIENT && !withEffects.get(task)) {
+            withEffects.set(task);
+            task = task < parents.size() ? parents.get(task) : CLIENT;
         }
+    }
+
+    /** Whether a task, or one that descends from it, has returned or called an effect. */
+    boolean hasProducedEffects(int task) {
+        return withEffects.get(task);
     }
 
     private static boolean hasEffect(GraphSegment segment) {

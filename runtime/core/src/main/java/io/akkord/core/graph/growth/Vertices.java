@@ -21,4 +21,7 @@ public interface Vertices {
 
     /** Whether there is, or was, a task that {@linkplain io.akkord.core.graph.OperationSpec.Kind#chooses chooses}. */
     boolean hasChoices();
+
+    /** What the tasks of calls have become. */
+    CalledTasks calledTasks();
 }

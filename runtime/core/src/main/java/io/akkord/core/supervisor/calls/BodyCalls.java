@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.calls;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -10,6 +11,7 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.Choices;
 import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
@@ -19,6 +21,7 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * Decides on what bodies call for. A new call is recorded and its tasks join the graph; one that is known adds nothing. Either is
@@ -36,6 +39,8 @@ public final class BodyCalls {
     private final CallOutcomes outcomes;
     private final CallLimits limits;
     private final Divergences divergences;
+    private final SharedTasks shared;
+    private final SagaSteps sagas;
     private boolean renumbered;
 
     public BodyCalls(
@@ -46,6 +51,7 @@ public final class BodyCalls {
             TaskReports reports,
             FutureChanges futures,
             CleanUps cleanUps,
+            Choices choices,
             WaitGate waits) {
         this.state = state;
         this.recorder = recorder;
@@ -53,6 +59,8 @@ public final class BodyCalls {
         this.outcomes = new CallOutcomes(state, sessions, recorder, dispatcher, futures, cleanUps, waits);
         this.limits = new CallLimits(state, recorder, outcomes);
         this.divergences = new Divergences(state, recorder, reports, outcomes);
+        this.shared = new SharedTasks(state, futures, choices);
+        this.sagas = new SagaSteps(state, recorder, futures, outcomes);
         waits.watch(limits);
     }
 
@@ -103,9 +111,9 @@ public final class BodyCalls {
         entered(session, limited.called()).ifPresent(call -> limits.set(call, wallMillis + limited.limitMillis()));
     }
 
-    public void diverged(WorkerSession session, ToSupervisor.Diverged report) {
+    public void diverged(WorkerSession session, ToSupervisor.Diverged report, Optional<Deviation> how) {
         if (isPresent(session, report.question(), report.attempt())) {
-            divergences.reported(session, report);
+            divergences.reported(session, report, how);
         }
     }
 
@@ -134,8 +142,15 @@ public final class BodyCalls {
         }
     }
 
-    /** Tells the bodies that are to clean up, as soon as their calls allow it. */
-    public void interrupt() {
+    /** The effects that hold up the answer to a body. */
+    public IntStream blockingEffects() {
+        return IntStream.concat(outcomes.blockingEffects(), sagas.blockingEffects());
+    }
+
+    /** Gives the answers that have waited for effects to end, and tells the bodies that are to clean up as soon as their calls allow it. */
+    public void answerWaiting() {
+        outcomes.answerUnblocked();
+        sagas.advance();
         for (int task : state.cleanUps().untold()) {
             outcomes.answerCallOf(task);
         }
@@ -171,15 +186,17 @@ public final class BodyCalls {
                     "the task ran again because its result was lost, and called different tasks than before: it is not"
                             + " pure; mark it impure()");
         }
-        int before = state.calls().lastBy(task);
+        int before = state.calls().awaitedLastBy(task);
         try {
-            recorder.record(new GraphEvent.TasksCalled(called.call(), called.tasks()));
+            recorder.record(new GraphEvent.TasksCalled(called.call(), shared.resolve(called.tasks())));
         } catch (IllegalArgumentException unfit) {
             return Optional.of(String.valueOf(unfit.getMessage()));
         }
         if (called.call().hasNumber()) {
             stopOtherAttempt(task, session.worker);
         }
+        shared.want(state.calls().lastBy(task));
+        sagas.called(state.calls().lastBy(task));
         if (before != CallTable.NONE) {
             outcomes.passed(before);
         }

@@ -1,10 +1,13 @@
 package io.akkord.core.supervisor.calls;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.CallEffects;
+import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.RecordedProgress;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.ResultSources;
@@ -14,8 +17,11 @@ import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.futures.Quiescence;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.status.FailureOrigin;
+import io.akkord.core.supervisor.status.ReplacedSteps;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
 import java.util.ArrayList;
@@ -36,6 +42,7 @@ final class CallOutcomes {
     private final CleanUps cleanUps;
     private final WaitGate waits;
     private final CallEffects effects;
+    private final Quiescence quiescence;
 
     CallOutcomes(
             GraphView state,
@@ -53,6 +60,7 @@ final class CallOutcomes {
         this.futures = futures;
         this.waits = waits;
         this.effects = RecordedProgress.effects(state);
+        this.quiescence = new Quiescence(state);
     }
 
     /** A body waits for a call, and is answered as soon as that has ended. */
@@ -70,7 +78,7 @@ final class CallOutcomes {
     /** Cancels what is open of a call. */
     void cancel(int call) {
         if (isOpen(call)) {
-            futures.cancelAnswer(call);
+            futures.cancelForGood(state.answerOf(call));
         } else if (hasFailed(call)) {
             futures.cancelRest(call);
         }
@@ -162,26 +170,38 @@ final class CallOutcomes {
         return found;
     }
 
+    /** Answers the calls that effects have held up, as far as these have ended. */
+    void answerUnblocked() {
+        Arrays.stream(quiescence.drainUnblocked()).forEach(this::answer);
+    }
+
+    IntStream blockingEffects() {
+        return quiescence.blockingEffects();
+    }
+
     /**
-     * A body that is to clean up learns of that from the first call that it waits for and that gives no value. The effects of the
-     * call end before. A call whose failure an earlier try has gone on from keeps that failure.
+     * A call that gives no value is answered only when its effects have ended and no further one can begin. A body that is to clean up
+     * learns of that from the first such call that is not shielded. A call whose failure an earlier try has gone on from keeps that failure.
      */
     private boolean mayAnswer(int call) {
         int task = state.calls().id(call).task();
         int answer = state.answerOf(call);
-        boolean isPast = (hasFailed(call) || state.halt(answer) == TaskTable.CANCELLED)
-                && state.calls().lastBy(task) != call;
-        if (!state.cleanUps().isUntold(task)
-                || isPast
-                || (answer >= 0 && state.tasks().isRecorded(answer))) {
+        boolean hasNoValue = hasFailed(call) || state.halt(answer) == TaskTable.CANCELLED;
+        boolean interrupts = state.cleanUps().isUntold(task) && !state.calls().is(call, CallHeader.Role.SHIELDED);
+        if ((hasNoValue ? state.calls().awaitedLastBy(task) != call : !interrupts)
+                || (answer >= 0 && state.tasks().isRecorded(answer))
+                || !recorder.supports(ClusterFeature.CLEAN_UP)) {
             return true;
         }
         cleanUps.dropCall(call);
-        if (!cleanUps.isQuiet(IntStream.of(answer))) {
+        if (!quiescence.isQuiet(call, IntStream.of(answer))) {
             return false;
         }
-        recorder.record(new GraphEvent.CallInterrupted(call));
-        waits.returnSignals(effects.undelivered(call));
+        if (interrupts) {
+            recorder.record(new GraphEvent.CallInterrupted(call));
+            waits.returnSignals(effects.undelivered(call));
+            ReplacedSteps.of(state, call).ifPresent(text -> recorder.instruct(new Instruction.Warn(text)));
+        }
         return true;
     }
 
@@ -205,7 +225,18 @@ final class CallOutcomes {
                 .map(first -> ResultLookup.failed(state, first.task()))
                 .map(failed -> new CallFailure(
                         failed.key(), failed.node(), failed.attempt(), failed.inputs(), failed.failure()))
+                .or(() -> Optional.of(CallFailure.CANCELLED).filter(any -> isCancelledFromOutside(call)))
                 .map(failure -> ToWorker.Answer.of(id, failure));
+    }
+
+    /** Whether a call was skipped because its graph fails fast, or because it reuses a task that was cancelled. */
+    private boolean isCancelledFromOutside(int call) {
+        int answer = state.answerOf(call);
+        return state.halt(answer) != 0
+                && (state.cleanUps().isInterrupted(state.calls().id(call).task())
+                        || FailureOrigin.of(state, answer).stream()
+                                .anyMatch(origin -> state.calledTasks().callOf(origin) != call
+                                        && state.halt(origin) == TaskTable.CANCELLED));
     }
 
     void send(WorkerSession session, ToWorker.Answer answer) {

@@ -1,15 +1,15 @@
 package io.akkord.core.supervisor.calls;
 
-import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphHandle.Resolution;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
-import io.akkord.core.replay.CallEffects;
 import io.akkord.core.replay.CallText;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.RecordedProgress;
@@ -19,12 +19,12 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,14 +40,15 @@ public final class Divergences {
      * @param expected the call that an earlier try made where the replay has diverged
      * @param binding the first binding call that is left out
      * @param shape as in {@link ToSupervisor.Diverged}
+     * @param remedies the decisions that an operator may make
      */
-    private record Stop(int expected, int binding, long shape, String text) {}
+    private record Stop(int expected, int binding, long shape, String text, List<Resolution> remedies) {}
 
     private final GraphView state;
     private final Recorder recorder;
     private final TaskReports reports;
     private final CallOutcomes outcomes;
-    private final CallEffects effects;
+    private final BindingCalls binding;
     private final TreeMap<Integer, Stop> stopped = new TreeMap<>();
 
     /** By task, the shape of the one call that an operator has let go ahead. */
@@ -60,51 +61,75 @@ public final class Divergences {
         this.recorder = recorder;
         this.reports = reports;
         this.outcomes = outcomes;
-        this.effects = RecordedProgress.effects(state);
+        this.binding = new BindingCalls(state, RecordedProgress.effects(state));
     }
 
-    void reported(WorkerSession session, ToSupervisor.Diverged report) {
+    /** @param how empty if the worker's version does not say it */
+    void reported(WorkerSession session, ToSupervisor.Diverged report, Optional<Deviation> how) {
         int task = report.question().task();
-        int[] skipped = report.skipped().stream()
+        int[] named = report.skipped().stream()
                 .mapToInt(state.calls()::find)
                 .filter(call -> call != CallTable.NONE)
                 .toArray();
-        OptionalInt binding = Arrays.stream(skipped).filter(this::isBinding).findFirst();
+        boolean skips = how.map(Deviation::skips).orElse(true);
+        Optional<Stop> stop = skips ? ofSkipped(report, named, how) : ofOrder(report, named, how.orElseThrow());
         boolean isPermitted = permitted.remove(task, report.shape());
-        if (binding.isEmpty() || isPermitted) {
-            Arrays.stream(skipped).filter(call -> !isBinding(call)).forEach(outcomes::suspend);
-            outcomes.send(session, ToWorker.Answer.of(report.question(), CallFailure.CANCELLED));
+        if (stop.isPresent() && !isPermitted) {
+            stop(session, report, stop.get());
             return;
         }
-        String text = "the replay of task " + state.graph().key(task) + " has diverged: "
-                + CallText.divergence(state.calls(), report.instead(), skipped[0], binding.getAsInt());
+        Arrays.stream(named).filter(call -> skips && !binding.isBinding(call)).forEach(outcomes::suspend);
+        outcomes.send(session, ToWorker.Answer.of(report.question(), CallFailure.CANCELLED));
+    }
+
+    private Optional<Stop> ofSkipped(ToSupervisor.Diverged report, int[] skipped, Optional<Deviation> how) {
+        Optional<Integer> withEffect =
+                Arrays.stream(skipped).filter(binding::isBinding).boxed().findFirst();
+        List<Resolution> remedies = new ArrayList<>(report.shape() == 0 ? List.of() : List.of(Resolution.SAME_CALL));
+        if (Arrays.stream(skipped).noneMatch(call -> state.calls().is(call, CallHeader.Role.SETTLE))) {
+            remedies.add(Resolution.ABANDON_CALL);
+        }
+        String reason = withEffect.isPresent() ? "which may have had an effect" : "at which the workflow was waiting";
+        return withEffect
+                .or(() -> how.flatMap(known -> Arrays.stream(skipped)
+                        .filter(call -> binding.isBrokenWithout(call, known))
+                        .boxed()
+                        .findFirst()))
+                .map(call -> new Stop(
+                        skipped[0],
+                        call,
+                        report.shape(),
+                        CallText.divergence(state.calls(), report.instead(), skipped[0], call, reason),
+                        remedies));
+    }
+
+    private Optional<Stop> ofOrder(ToSupervisor.Diverged report, int[] named, Deviation how) {
+        List<Resolution> remedies = how == Deviation.SHIFTS
+                ? List.of(Resolution.SAME_CALL)
+                : List.of(Resolution.SAME_CALL, Resolution.ABANDON_CALL);
+        return Arrays.stream(named)
+                .filter(call -> how == Deviation.SHIFTS || !state.marks().isAbandoned(call))
+                .filter(call -> binding.dependsOnOrder(report.question().task()))
+                .mapToObj(call -> new Stop(call, call, report.shape(), "it " + report.instead(), remedies))
+                .findFirst();
+    }
+
+    private void stop(WorkerSession session, ToSupervisor.Diverged report, Stop stop) {
+        int task = report.question().task();
         Failure failure = Failure.of(
                 GraphRejectedException.class.getName(),
-                text
+                describe(task, stop)
                         + ". Take times and random numbers from Session.current(), and read other external data in separate tasks");
-        if (reports.failsWithoutOtherCode(
+        if (!reports.failsWithoutOtherCode(
                 session.worker, new ToSupervisor.Failed(task, report.attempt(), 1, failure))) {
-            return;
+            stopped.put(task, stop);
+            reports.stop(task, session.worker);
+            recorder.instruct(new Instruction.Warn(describe(task, stop)));
         }
-        stopped.put(task, new Stop(skipped[0], binding.getAsInt(), report.shape(), text));
-        reports.stop(task, session.worker);
-        recorder.instruct(new Instruction.Warn(text));
     }
 
-    /** A cancellation is due at the call that was open. Thrown by another one, it might miss the {@code try} that cleans up. */
-    private boolean isBinding(int call) {
-        int task = state.calls().id(call).task();
-        boolean isToThrow = state.cleanUps().isUntold(task) && state.calls().lastBy(task) == call;
-        return !state.marks().isAbandoned(call) && (isToThrow || effects.isBinding(call) || hasCleanUp(call));
-    }
-
-    /** The tasks of a clean-up belong to the graph, but they are effects of the call that was cancelled. */
-    private boolean hasCleanUp(int call) {
-        LateTasks late = state.lateTasks();
-        return Arrays.stream(late.all())
-                .anyMatch(vertex -> late.call(vertex) == call
-                        && (late.cleanUpOf(vertex).isPresent()
-                                || state.cleanUps().due().contains(vertex)));
+    private String describe(int task, Stop stop) {
+        return "the replay of task " + state.graph().key(task) + " has diverged: " + stop.text();
     }
 
     public boolean isStopped(int task) {
@@ -128,28 +153,39 @@ public final class Divergences {
 
     /** What the graph's status says; empty if no replay has stopped. */
     public Optional<String> message() {
-        return first().map(Map.Entry::getValue)
-                .map(stop -> stop.text()
-                        + ". Nothing new has run. Start a worker with the previous code, cancel the graph"
-                        + (state.cleanUps().cancellation().isPresent() ? " with --force" : "")
-                        + ", or decide with: akkord resume GRAPH "
-                        + (stop.shape() == 0 ? "--abandon-call" : "--same-call, or --abandon-call"));
+        return first().map(first -> describe(first.getKey(), first.getValue())
+                + ". Nothing new has run. Start a worker with the previous code, "
+                + (first.getValue().remedies().isEmpty() ? "or " : "")
+                + "cancel the graph"
+                + (state.cleanUps().cancellation().isPresent() ? " with --force" : "")
+                + decisions(first.getValue()));
+    }
+
+    private static String decisions(Stop stop) {
+        return stop.remedies().isEmpty()
+                ? ""
+                : stop.remedies().stream()
+                        .map(remedy -> remedy == Resolution.SAME_CALL ? "--same-call" : "--abandon-call")
+                        .collect(Collectors.joining(", or ", ", or decide with: akkord resume GRAPH ", ""));
     }
 
     /** Takes an operator's decision about the replay that the {@link #message} names; gives the refusal, if there is one. */
-    public Optional<String> resolve(GraphHandle.Resolution resolution, String by, long wallMillis) {
+    public Optional<String> resolve(Resolution resolution, String by, long wallMillis) {
         Map.Entry<Integer, Stop> first = state.isEnded() ? null : first().orElse(null);
         if (first == null) {
             return Optional.of("no replay of this graph has stopped, so there is nothing to resolve");
         }
         int task = first.getKey();
         Stop stop = first.getValue();
-        if (resolution == GraphHandle.Resolution.ABANDON_CALL) {
+        if (!stop.remedies().contains(resolution)) {
+            return Optional.of(
+                    resolution == Resolution.SAME_CALL
+                            ? "the replay ends and makes no call that could be the same; abandon the call, or cancel the graph"
+                            : "the call cannot be abandoned, because the replay repeats it or because a saga has undone its steps there; see the graph's status");
+        }
+        if (resolution == Resolution.ABANDON_CALL) {
             recorder.record(new GraphEvent.CallAbandoned(stop.binding(), by, wallMillis));
             permitted.put(task, stop.shape());
-        } else if (stop.shape() == 0) {
-            return Optional.of(
-                    "the replay ends and makes no call that could be the same; abandon the call, or cancel the graph");
         } else {
             recorder.record(new GraphEvent.CallEquated(stop.expected(), stop.shape(), by, wallMillis));
         }

@@ -58,6 +58,9 @@ public final class WorkerSession {
     public final BitSet refusedOperations = new BitSet();
     /** The call that each of its bodies waits for, by their tasks. */
     public final Map<Integer, Integer> waitsFor = new HashMap<>();
+
+    /** By task, the attempt of which it was told that it is unwanted. */
+    public final Map<Integer, Integer> toldUnwanted = new HashMap<>();
     /** Its tasks that wait for their limits, as far as it has told. */
     public ToSupervisor.HeldBack heldBack = new ToSupervisor.HeldBack(new int[0], new int[0]);
 

@@ -62,7 +62,7 @@ public final class Choices {
         });
     }
 
-    /** A client has extended the graph, and its new choices may read what has failed before. Inner ones come first. */
+    /** A client or a call has extended the graph, and its new choices may read what has failed before. Inner ones come first. */
     public void extended() {
         int end = state.lateTasks().nextId();
         for (int id = nextUnseen; id < end && state.hasHalted(); id++) {

@@ -3,25 +3,30 @@ package io.akkord.core.supervisor.futures;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.Decided;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.CallEffects;
 import io.akkord.core.supervisor.decision.RecordedProgress;
 import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.status.FailureOrigin;
+import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Gives up tasks for good, and lets what has had effects clean up. A clean-up begins only when the effects and the clean-ups of the
@@ -37,6 +42,7 @@ public final class CleanUps {
     private final TaskReports reports;
     private final WaitGate waits;
     private final CallEffects effects;
+    private final Quiescence quiescence;
 
     public CleanUps(GraphView state, Recorder recorder, TaskReports reports, WaitGate waits) {
         this.state = state;
@@ -44,6 +50,7 @@ public final class CleanUps {
         this.reports = reports;
         this.waits = waits;
         this.effects = RecordedProgress.effects(state);
+        this.quiescence = new Quiescence(state);
     }
 
     /**
@@ -56,24 +63,47 @@ public final class CleanUps {
         if (state.cleanUps().cancellation().isPresent()) {
             return true;
         }
+        Skipping.GivenUp open =
+                allOpen(task -> (!cannotRun.test(task) || state.calls().hasSaga(task)) && mayCleanUp(task));
+        if (!areUnderWay()
+                && open.bodies().length == 0
+                && Arrays.stream(open.skipped()).noneMatch(this::isGuard)) {
+            return false;
+        }
+        recorder.record(new GraphEvent.CancelRequested(reason, wallMillis));
+        skip(open);
+        return true;
+    }
+
+    /** Stops a graph that ends at its first failure, if it has sagas that must undo their steps first. */
+    public void stopForSagas() {
+        if (state.failures().first() != null
+                && state.options().failFast()
+                && state.calls()
+                        .with(CallHeader.Role.STEP)
+                        .anyMatch(call -> isOpen(state.calls().id(call).task()))) {
+            Skipping.GivenUp open = allOpen(state.calls()::hasSaga);
+            bar(open.skipped());
+            endRetries(open.effects());
+            request(Arrays.stream(open.bodies()));
+        }
+    }
+
+    /** Everything that has not ended and that no clean-up needs. */
+    private Skipping.GivenUp allOpen(IntPredicate cleansUp) {
         Set<Integer> cleaning = closure(underWay());
         int[] open = IntStream.concat(
                         Arrays.stream(state.lateTasks().all()),
                         IntStream.range(0, state.tasks().count()))
                 .filter(vertex -> isOpen(vertex) && !cleaning.contains(vertex))
                 .toArray();
-        IntPredicate isBody = vertex -> vertex >= 0 && !cannotRun.test(vertex) && mayCleanUp(vertex);
-        if (!areUnderWay() && Arrays.stream(open).noneMatch(isBody.or(this::isGuard))) {
-            return false;
-        }
-        recorder.record(new GraphEvent.CancelRequested(reason, wallMillis));
-        skip(new Skipping.GivenUp(
+        IntPredicate isBody = vertex -> vertex >= 0 && cleansUp.test(vertex);
+        return new Skipping.GivenUp(
                 Arrays.stream(open).filter(isBody.negate()).toArray(),
                 Arrays.stream(open).filter(isBody).toArray(),
                 IntStream.range(0, state.tasks().count())
                         .filter(task -> isUnderWay(task) && !cleaning.contains(task))
-                        .toArray()));
-        return true;
+                        .toArray());
     }
 
     private boolean isUnderWay(int task) {
@@ -96,27 +126,20 @@ public final class CleanUps {
         while (!open.isEmpty()) {
             int vertex = open.removeLast();
             if ((vertex < 0 || !state.tasks().isFinal(vertex)) && reached.add(vertex)) {
-                needs(vertex).forEach(open::add);
+                Quiescence.needs(state, vertex).forEach(open::add);
             }
         }
         return reached;
     }
 
-    private IntStream needs(int vertex) {
-        return IntStream.concat(
-                state.inputs(vertex), state.calls().computedBy(vertex).map(state::answerOf));
-    }
-
-    /** The clean-ups that have begun and not ended. */
+    /** The clean-ups and the shielded calls that have begun and not ended. */
     private IntStream underWay() {
-        return IntStream.concat(state.lateTasks().cleanUps(), state.cleanUps().interruptedTasks())
-                .filter(vertex -> !hasEnded(vertex));
-    }
-
-    private boolean hasEnded(int vertex) {
-        return vertex < 0
-                ? state.halt(vertex) != 0 || FailureOrigin.of(state, vertex).isPresent()
-                : state.tasks().isFinal(vertex);
+        return Stream.of(
+                        state.lateTasks().cleanUps(),
+                        state.cleanUps().interruptedTasks(),
+                        state.calls().with(CallHeader.Role.SHIELDED).map(state::answerOf))
+                .flatMapToInt(vertices -> vertices)
+                .filter(vertex -> !Quiescence.hasEnded(state, vertex));
     }
 
     /** Whether the graph must not end yet. */
@@ -129,7 +152,9 @@ public final class CleanUps {
         return recorder.supports(ClusterFeature.CLEAN_UP)
                 && !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
-                && state.calls().by(task).anyMatch(effects::isBinding);
+                && state.calls()
+                        .by(task)
+                        .anyMatch(call -> state.calls().is(call, CallHeader.Role.SHIELDED) || effects.isBinding(call));
     }
 
     private boolean isGuard(int vertex) {
@@ -153,7 +178,7 @@ public final class CleanUps {
         request(IntStream.concat(Arrays.stream(tasks.skipped()).filter(this::isGuard), Arrays.stream(tasks.bodies())));
     }
 
-    /** Makes the present try the last one, for those of these tasks that are effects with tries to spare. */
+    /** Makes the present try the last one, for those of these tasks that are effects under way. */
     void endRetries(int... tasks) {
         if (recorder.supports(ClusterFeature.CLEAN_UP)) {
             request(Arrays.stream(tasks)
@@ -161,7 +186,8 @@ public final class CleanUps {
                             && isUnderWay(task)
                             && !state.cleanUps().isUnwanted(task)
                             && state.graph().options(task).effect()
-                            && state.graph().options(task).retry().maxTries() > 1));
+                            && (state.graph().options(task).retry().maxTries() > 1
+                                    || recorder.supports(ClusterFeature.CALL_HEADERS))));
         }
     }
 
@@ -190,10 +216,13 @@ public final class CleanUps {
     }
 
     /**
-     * Whether a vertex must never be resumed, because its clean-up was requested. A body may be resumed as long as nothing has come
+     * Whether a vertex must never be resumed, because its clean-up or its undo was requested. A body may be resumed as long as nothing has come
      * of its cancellation.
      */
-    boolean isCleanedUp(int vertex) {
+    public boolean isCleanedUp(int vertex) {
+        if (state.calledTasks().isSettled(vertex)) {
+            return true;
+        }
         return state.cleanUps().isInterrupted(vertex)
                 ? hasActedOnCancellation(vertex)
                 : state.cleanUps().due().contains(vertex)
@@ -214,37 +243,29 @@ public final class CleanUps {
     /** Begins the clean-ups that need not wait any more. */
     public void advance() {
         for (int vertex : List.copyOf(state.cleanUps().due())) {
-            if (isQuiet(state.inputs(vertex))) {
+            if (quiescence.isQuiet(vertex, state.inputs(vertex))) {
                 recorder.record(new GraphEvent.ChoiceMade(Decided.cleaningUp(vertex)));
             }
         }
     }
 
-    /** Whether no effect and no clean-up is under way in what has ended, or was given up, behind these vertices. */
-    public boolean isQuiet(IntStream vertices) {
-        Set<Integer> seen = new HashSet<>();
-        IntList open = new IntList();
-        vertices.forEach(open::add);
-        while (!open.isEmpty()) {
-            int vertex = open.removeLast();
-            if (isBusy(vertex)) {
-                return false;
-            }
-            if (state.halt(vertex) != 0 || (vertex >= 0 && state.tasks().isRecorded(vertex))) {
-                IntStream.concat(needs(vertex), state.lateTasks().constituents(vertex))
-                        .filter(seen::add)
-                        .forEach(open::add);
-            }
-        }
-        return true;
+    public IntStream blockingEffects() {
+        return quiescence.blockingEffects();
     }
 
-    private boolean isBusy(int vertex) {
-        if (vertex >= 0) {
-            return !state.tasks().isFinal(vertex)
-                    && (Skipping.isUnsettled(state, vertex) || state.cleanUps().isInterrupted(vertex));
+    /** Tells the workers which of their effects were cancelled, so that these can stop early. */
+    public void tellUnwanted() {
+        for (int task : state.cleanUps().unwantedEffects()) {
+            WorkerSession session = state.tasks().has(task, TaskTable.DISPATCHED)
+                    ? recorder.sessions().get(state.tasks().worker(task))
+                    : null;
+            int attempt = state.tasks().attempt(task);
+            if (session != null
+                    && session.adopted
+                    && recorder.supports(ClusterFeature.CALL_HEADERS)
+                    && !Objects.equals(session.toldUnwanted.put(task, attempt), attempt)) {
+                recorder.send(session.worker, new ToWorker.Unwanted(task));
+            }
         }
-        return state.cleanUps().due().contains(vertex)
-                || state.lateTasks().cleanUpOf(vertex).stream().anyMatch(cleanUp -> !hasEnded(cleanUp));
     }
 }

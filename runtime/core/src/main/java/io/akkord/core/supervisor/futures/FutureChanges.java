@@ -57,10 +57,10 @@ public final class FutureChanges {
         }
     }
 
-    /** Cancels the answer of a call. If that is an effect under way, it is cancelled when that try has failed. */
-    public void cancelAnswer(int call) {
-        cleanUps.endRetries(state.answerOf(call));
-        cancel(state.answerOf(call));
+    /** Cancels a vertex. If that is an effect under way, it is cancelled when that try has failed. */
+    public void cancelForGood(int vertex) {
+        cleanUps.endRetries(vertex);
+        cancel(vertex);
     }
 
     /** Cancels the effects that were given up and whose last try has failed; gives them. */
@@ -98,7 +98,17 @@ public final class FutureChanges {
 
     /** Revives what was cancelled of a call. */
     public void resume(int call) {
-        revive(upstream(IntStream.of(state.answerOf(call))));
+        want(state.answerOf(call));
+    }
+
+    /** Revives a vertex that nothing needed any more, with all that it needs. */
+    public void want(int vertex) {
+        revive(upstream(IntStream.of(vertex)));
+    }
+
+    /** Whether a vertex is halted or unwanted, and cannot be revived because something has cleaned up after it. */
+    public boolean isCleanedUp(int vertex) {
+        return upstream(IntStream.of(vertex)).stream().anyMatch(cleanUps::isCleanedUp);
     }
 
     /** Cancels what is open of a call that has failed. The fact names another task than its answer, which stays that failure. */
@@ -166,7 +176,8 @@ public final class FutureChanges {
         IntStream wanted = stream(reach(Arrays.stream(origins), readers::of))
                 .filter(each -> readers.isRequested(each) || isRecorded(each));
         Set<Integer> obstacles = upstream(IntStream.concat(Arrays.stream(origins), wanted));
-        if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
+        if (ResultLookup.hasStoppedSagas(state) || obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
+
             return Optional.of(CleanUpTable.CLEANED_UP);
         }
         resumption.run();
@@ -247,6 +258,7 @@ public final class FutureChanges {
         return state.calls()
                 .by(caller)
                 .filter(call -> !state.marks().isSuspended(call) && !effects.hasReturnedValue(call))
+                .filter(call -> !state.calledTasks().isSettled(state.answerOf(call)))
                 .filter(call -> call >= lastBinding
                         || FailureOrigin.of(state, state.answerOf(call)).isEmpty())
                 .map(state::answerOf);

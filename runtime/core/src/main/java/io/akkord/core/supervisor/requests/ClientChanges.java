@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.requests;
 
 import io.akkord.api.Attributes;
+import io.akkord.api.GraphHandle;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -132,9 +133,13 @@ final class ClientChanges {
                     () -> replies.acknowledge(accept.replyTo()));
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
             replies.acknowledgeUnless(
-                    resolutions.computeIfAbsent(resolve.request(), isNew -> scheduler
-                            .divergences()
-                            .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
+                    resolutions.computeIfAbsent(
+                            resolve.request(),
+                            isNew -> resolve.resolution() == GraphHandle.Resolution.ABANDON_EFFECT
+                                    ? scheduler.blockingEffects().abandon(resolve.by())
+                                    : scheduler
+                                            .divergences()
+                                            .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
                     resolve.replyTo());
         } else if (command instanceof GraphCommand.DeclareLost lost) {
             replies.acknowledgeUnless(

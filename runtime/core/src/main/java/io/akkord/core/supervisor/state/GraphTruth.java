@@ -9,6 +9,7 @@ import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.CalledTasks;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
@@ -20,6 +21,7 @@ import io.akkord.core.supervisor.event.StateWatcher;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -349,6 +351,30 @@ final class GraphTruth implements GraphView {
     @Override
     public boolean hasReplacedCode() {
         return !code.replacement().isEmpty();
+    }
+
+    @Override
+    public CalledTasks calledTasks() {
+        return growth.calledTasks();
+    }
+
+    /** A body has asked for the outcome of one of its calls, so a failure of that call is no longer one of the graph. */
+    void observe(int call) {
+        calls().observe(call);
+        if (failures.ofCall(call) != null) {
+            calls().tasks(call)
+                    .filter(task -> hasThrown(task) && !failsGraph(task) && !failures.isContained(task))
+                    .forEach(failures::remove);
+            replaceFirstFailure();
+        }
+    }
+
+    /** Lets another failure stand for the graph if the first one does so no more. */
+    void replaceFirstFailure() {
+        IntPredicate counts = task -> hasThrown(task) && failsGraph(task);
+        if (failures.firstTask >= 0 && !counts.test(failures.firstTask)) {
+            failures.replaceFirst(IntStream.range(0, tasks.count).filter(counts));
+        }
     }
 
     /** Notes that the graph holds something that only clusters with this feature understand. */

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.util.stream.IntStream;
 
 /** Takes back what {@link FailurePropagation} did to tasks: they read their inputs again, and go on as if their attempt was lost. */
 final class RevivalApplier {
@@ -26,11 +25,8 @@ final class RevivalApplier {
                 revive(vertex);
             }
         }
-        int first = truth.failures.firstTask;
-        if (first >= 0 && !truth.hasThrown(first)) {
-            truth.failures.replaceFirst(
-                    IntStream.range(0, tasks.count).filter(task -> truth.hasThrown(task) && truth.failsGraph(task)));
-        }
+        truth.replaceFirstFailure();
+
         lineage.rerunLost();
     }
 

@@ -4,10 +4,13 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.Optional;
 
 /** Applies what clients send: the parts of a graph, its submission, extensions, and that no more will come. */
 final class SegmentApplier {
@@ -66,6 +69,12 @@ final class SegmentApplier {
     /** Adds the tasks that a body has called for; those that do not fit are refused before anything changes. */
     void call(CallId id, byte[] tasks) {
         add(truth.growth.called(id, tasks));
+        if (CallHeader.isPresentIn(tasks)) {
+            truth.uses(ClusterFeature.CALL_HEADERS);
+            if (truth.calls().is(truth.calls().find(id), CallHeader.Role.AWAIT)) {
+                truth.observe(truth.calls().awaitedLastBy(id.task()));
+            }
+        }
         if (id.hasNumber()) {
             truth.uses(ClusterFeature.CHECKED_REPLAY);
         }
@@ -75,6 +84,10 @@ final class SegmentApplier {
 
     /** Adds what a choice has become. */
     void decide(Decided decision) {
+        if (decision.input() == Decided.FAILED
+                && truth.lateTasks().choice(decision.vertex()).equals(Optional.of(OperationSpec.Kind.REUSE))) {
+            truth.inputs(decision.vertex()).map(truth.calledTasks()::callOf).forEach(truth::observe);
+        }
         add(truth.growth.decided(decision));
         truth.cleanUps.begun(decision.vertex());
         truth.submission.growths.add(new SubmittedParts.Grown(

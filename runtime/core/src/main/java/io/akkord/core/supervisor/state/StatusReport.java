@@ -53,6 +53,11 @@ public final class StatusReport {
      * These are left out while it moves, as it may be about to read them.
      */
     public static Optional<String> message(GraphView state, Optional<String> waits) {
+        return message(state, waits, Optional.empty());
+    }
+
+    /** As {@link #message(GraphView, Optional)}, with the steps that a cancellation has replaced. */
+    public static Optional<String> message(GraphView state, Optional<String> waits, Optional<String> replaced) {
         Optional<String> cleaning = state.cleanUps()
                 .cancellation()
                 .filter(any -> !state.isEnded())
@@ -66,6 +71,7 @@ public final class StatusReport {
                 RetryReport.message(state),
                 Optional.of(state.message()).filter(text -> !text.isEmpty()),
                 cleaning,
+                replaced,
                 waits,
                 unread)) {
             if (part.isPresent() && !parts.contains(part.get())) {

@@ -18,11 +18,20 @@ public final class ResultLookup {
 
     private ResultLookup() {}
 
-    /** A graph that is cleaning up gives no failure: its clients learn of the cancellation when it has ended. */
+    /** A graph that is cleaning up gives no failure: its clients learn of the cancellation or failure when it has ended. */
     static TaskResult find(GraphView state, String key) {
         TaskResult result = lookUp(state, key);
         boolean isHalted = result instanceof TaskResult.Failed || result instanceof TaskResult.Cancelled;
-        return isHalted && state.cleanUps().cancellation().isPresent() ? new TaskResult.Pending() : result;
+        return isHalted && (state.cleanUps().cancellation().isPresent() || hasStoppedSagas(state))
+                ? new TaskResult.Pending()
+                : result;
+    }
+
+    /** Whether a graph that fails fast has stopped its other tasks so that sagas could undo their steps. */
+    public static boolean hasStoppedSagas(GraphView state) {
+        return state.failures().first() != null
+                && state.options().failFast()
+                && state.cleanUps().interruptedTasks().anyMatch(state.calls()::hasSaga);
     }
 
     private static TaskResult lookUp(GraphView state, String key) {

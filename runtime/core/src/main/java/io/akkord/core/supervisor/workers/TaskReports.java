@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.workers;
 
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -271,7 +272,15 @@ public final class TaskReports {
         acknowledged.add(worker, task);
     }
 
-    public void failed(int worker, ToSupervisor.Failed report) {
+    public void failed(int worker, ToSupervisor.Failed report, long wallMillis) {
+        if (report.failure().note(Failure.Note.RETURNED).isEmpty() || !mayReachHandler(report.task())) {
+            failed(worker, report);
+        } else if (endsLastAttempt(worker, report)) {
+            withholdFailure(worker, report, wallMillis);
+        }
+    }
+
+    private void failed(int worker, ToSupervisor.Failed report) {
         if (!endsLastAttempt(worker, report)) {
             return;
         }
@@ -280,6 +289,24 @@ public final class TaskReports {
         } else {
             record(new GraphEvent.TaskFailed(
                     report.task(), report.attempt(), worker, report.tries(), report.failure()));
+        }
+    }
+
+    private boolean mayReachHandler(int task) {
+        return state.hasChoices() || state.calls().of(task) != CallTable.NONE;
+    }
+
+    /** No handler may take an effect that has returned for a failed one. The effect waits for other code, or else the graph ends. */
+    private void withholdFailure(int worker, ToSupervisor.Failed report, long wallMillis) {
+        if (!isCodeFinal && unusable.holdsBack(worker, report)) {
+            lose(report.task(), worker);
+        } else {
+            close();
+            recorder.record(new GraphEvent.GraphCompleted(
+                    GraphStatus.State.FAILED,
+                    "task " + state.graph().key(report.task()) + ": "
+                            + report.failure().message(),
+                    wallMillis));
         }
     }
 

@@ -56,6 +56,9 @@ public final class TaskRow {
     public State state = State.WAITING;
     /** It was cancelled, has ended, or another attempt has taken its place. */
     public boolean gone;
+    /** Whether it is an effect that was cancelled and may finish its try. The body's thread reads this. */
+    public volatile boolean isUnwanted;
+
     /** Input positions whose values are not here yet. */
     public int missing;
     /** Monotonic time at which it last became ready. */

@@ -1,0 +1,119 @@
+package io.akkord.execution.call;
+
+import io.akkord.api.CurrentSession;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinTask;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Notices that a thread uses a session on behalf of a workflow method, as the threads of a parallel stream do. Such a call cannot be
+ * recorded. A pool does not say whose work it runs, so the stacks are compared: the thread either runs a lambda of a method that is on the
+ * workflow's stack, or both are inside a parallel stream and run code of the same class. Safe for use by several threads.
+ */
+public final class WorkflowThreads {
+
+    private record Method(String type, String name) {}
+
+    private static final Method PARALLEL = new Method("java.util.concurrent.ForkJoinTask", "invoke");
+    private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$\\d+|(.+?)\\$lambda[$-]\\d+.*");
+    private static final StackWalker WALKER = StackWalker.getInstance();
+
+    /** Their stacks are read only when they are needed. */
+    private static final Set<Thread> RUNNING = ConcurrentHashMap.newKeySet();
+
+    /** The distinct stacks of the workflow methods that wait, with their numbers. */
+    private static final Map<Set<Method>, Integer> WAITING = new ConcurrentHashMap<>();
+
+    private WorkflowThreads() {}
+
+    /** This thread begins to run a task that may be a workflow method. */
+    public static void begin() {
+        RUNNING.add(Thread.currentThread());
+    }
+
+    public static void end() {
+        RUNNING.remove(Thread.currentThread());
+    }
+
+    /** Runs the wait of a workflow method. */
+    static <T> T waiting(Supplier<T> wait) {
+        Set<Method> stack = ownStack();
+        WAITING.merge(stack, 1, Integer::sum);
+        end();
+        try {
+            return wait.get();
+        } finally {
+            begin();
+            WAITING.compute(stack, (same, count) -> count == null || count == 1 ? null : count - 1);
+        }
+    }
+
+    /** Whether this thread runs no task itself, but works for a workflow method. */
+    public static boolean isHelper() {
+        if ((RUNNING.isEmpty() && WAITING.isEmpty()) || CurrentSession.isBound()) {
+            return false;
+        }
+        Set<Method> own = ownStack();
+        Set<Method> origins = own.stream()
+                .filter(method -> method.name().contains("lambda"))
+                .flatMap(WorkflowThreads::enclosing)
+                .filter(origin -> !own.contains(origin))
+                .collect(Collectors.toSet());
+        boolean isParallel = ForkJoinTask.inForkJoinPool()
+                && own.stream().anyMatch(method -> method.type().startsWith("java.util.stream."));
+        Predicate<Set<Method>> isServed = stack -> !Collections.disjoint(stack, origins)
+                || (isParallel && stack.contains(PARALLEL) && sharesClass(stack, own));
+        return (isParallel || !origins.isEmpty())
+                && (RUNNING.stream().map(WorkflowThreads::stackOf).anyMatch(isServed)
+                        || WAITING.keySet().stream().anyMatch(isServed));
+    }
+
+    private static boolean sharesClass(Set<Method> one, Set<Method> other) {
+        return one.stream().filter(WorkflowThreads::isOfUser).anyMatch(method -> other.stream()
+                .anyMatch(each -> each.type().equals(method.type())));
+    }
+
+    private static Stream<Method> enclosing(Method method) {
+        Matcher lambda = LAMBDA.matcher(method.name());
+        return isOfUser(method) && lambda.matches()
+                ? Stream.of(new Method(method.type(), Objects.requireNonNullElse(lambda.group(1), lambda.group(2))))
+                : Stream.empty();
+    }
+
+    private static boolean isOfUser(Method method) {
+        return Stream.of(
+                        "java.",
+                        "jdk.",
+                        "io.akkord.execution.",
+                        "io.akkord.api.",
+                        "io.akkord.actors.",
+                        "io.akkord.spring.",
+                        "org.springframework.")
+                .noneMatch(method.type()::startsWith);
+    }
+
+    private static Set<Method> ownStack() {
+        return WALKER.walk(
+                frames -> inTask(frames.map(frame -> new Method(frame.getClassName(), frame.getMethodName()))));
+    }
+
+    private static Set<Method> stackOf(Thread thread) {
+        return inTask(Stream.of(thread.getStackTrace())
+                .map(frame -> new Method(frame.getClassName(), frame.getMethodName())));
+    }
+
+    /** An inline session runs a task on top of the frames of its caller, which are not the task's. */
+    private static Set<Method> inTask(Stream<Method> frames) {
+        return frames.takeWhile(method -> !method.type().equals("io.akkord.execution.worker.TaskCalls"))
+                .collect(Collectors.toSet());
+    }
+}
