@@ -6,6 +6,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
 import io.akkord.api.TaskStatus;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Quota;
@@ -194,6 +195,10 @@ public final class RemoteMessages {
                 new GraphCommand.SignalPart(-5, 1, new byte[] {1, 2}, client),
                 new GraphCommand.SendSignal(
                         -5, "approved", List.of("java.lang.Boolean"), 3, 77, new byte[] {3}, client),
+                new GraphCommand.SetScheduleWithPolicies(
+                        "0 3 * * *", "Europe/Berlin", Schedule.Overlap.SKIP, 60_000, new byte[] {6, 0}, client),
+                new GraphCommand.TriggerRun(7, "ada", client),
+                new GraphCommand.BackfillRuns(7, 1_000, 2_000, "ada", client),
                 new GraphCommand.SetSchedule("0 3 * * *", "Europe/Berlin", new byte[] {6, 0}, client),
                 new GraphCommand.GetStored("model", client),
                 new GraphCommand.GetTask("blur#7", client),

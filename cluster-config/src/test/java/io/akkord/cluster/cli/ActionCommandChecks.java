@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Entity;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -277,5 +279,28 @@ abstract class ActionCommandChecks {
         run("ada", "resume bereft --declare-lost");
 
         assertThatThrownBy(graph::await).hasMessageContaining("declared lost by ada");
+    }
+
+    @Test
+    void onlyTheOwnerOfAScheduleTriggersAndBackfillsIt() {
+        GraphHandle<Void> yearly =
+                ada.schedule("yearly", Schedule.every("@yearly").withOverlap(Schedule.Overlap.SKIP), Task.literal(1));
+        String backfill = "backfill yearly --from 2020-01-01T01:00+01:00 --to 2021-06-01T00:00Z";
+        assertThat(run("bob", "trigger yearly").err()).contains("trigger yearly");
+        assertThat(run("vera", backfill).err()).contains("backfill yearly");
+        assertThat(run("ada", "backfill yearly --from 2020-01-01 --to 2021-01-01")
+                        .err())
+                .contains("not a time with an offset");
+        ok("pause yearly");
+        assertThat(run("ada", "trigger yearly").err()).contains("resume it first");
+        ok("resume yearly");
+
+        assertThat(ok(backfill).lines()).containsExactly("yearly.20200101T000000Z", "yearly.20210101T000000Z");
+        assertThat(ok(backfill + " --json")).contains("\"runs\"", "\"yearly.20200101T000000Z\"");
+        String triggered = ok("trigger yearly").strip();
+
+        until("list --prefix yearly. --state completed", triggered);
+        assertThat(cluster.audited("ada", "trigger", "yearly").has("refused")).isFalse();
+        Results.await(yearly.cancel("enough"));
     }
 }

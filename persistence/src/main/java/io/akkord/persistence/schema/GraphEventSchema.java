@@ -35,6 +35,7 @@ public final class GraphEventSchema {
         ReplayFactsV1.addTo(table);
         WorkflowFactsV1.addTo(table);
         PauseFactsV1.addTo(table);
+        ScheduleFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

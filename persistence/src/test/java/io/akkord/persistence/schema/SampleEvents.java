@@ -6,6 +6,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
 import io.akkord.api.Schedule;
 import io.akkord.api.ShardingStrategy;
+import io.akkord.core.await.DropCause;
 import io.akkord.core.await.Given;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.coordination.Answer;
@@ -100,6 +101,13 @@ public final class SampleEvents {
                         1_767_225_600_790L),
                 new GraphEvent.RunDue(1_767_578_400_000L),
                 new GraphEvent.RunSubmitted("the disk is full"),
+                new GraphEvent.SchedulePoliciesSet(Schedule.Overlap.BUFFER_ONE, 604_800_000L),
+                new GraphEvent.RunsQueued(
+                        new long[] {1_767_578_400_000L, 1_767_664_800_000L}, true, 1_767_664_800_123L),
+                new GraphEvent.RunsRequested(-7, new long[] {1_767_664_800_456L}, "ada@büro", 1_767_664_800_456L),
+                new GraphEvent.RunStarted(1_767_578_400_000L, 1_767_664_800_789L),
+                new GraphEvent.RunsDropped(DropCause.MISSED, 8, 1_766_887_200_000L, 1_767_492_000_000L),
+                new GraphEvent.ScheduleRewound(1_767_225_600_999L),
                 new GraphEvent.ResultsCarried(
                         1_000_000_000_001L,
                         900_000_000_000L,

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -175,6 +176,47 @@ public interface GraphHandle<T> {
      */
     default <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement exposed");
+    }
+
+    /**
+     * Requests one additional run of a {@linkplain Session#schedule(String, Schedule, Task) schedule}, whose due time is
+     * the present. Unless the schedule allows {@linkplain Schedule#withOverlap overlapping runs}, the run waits for the
+     * earlier ones.
+     *
+     * <p>The stage completes when the request is recorded in the journal, and the run's graph exists once the run has
+     * started. The stage fails with {@link GraphRejectedException} if this graph is not a running schedule, is paused,
+     * or already has 1,000 waiting runs.
+     *
+     * <pre>{@code
+     * GraphId run = Results.await(akkord.attach("nightly").trigger("alice"));
+     * }</pre>
+     *
+     * @param by the name of the requester, which is recorded in the journal
+     * @return a stage with the id of the run
+     */
+    default CompletionStage<GraphId> trigger(String by) {
+        throw new UnsupportedOperationException(
+                "this handle cannot trigger a run of " + id() + "; use the session of a client, outside of any task");
+    }
+
+    /**
+     * Requests the runs of a {@linkplain Session#schedule(String, Schedule, Task) schedule} for its past times in a
+     * range. They use the schedule's current task and start oldest first, one after another unless the schedule allows
+     * {@linkplain Schedule#withOverlap overlapping runs}. A run whose {@linkplain Schedule#runOf id} is still taken does
+     * not run again, so {@linkplain Session#delete delete} a run first to repeat it.
+     *
+     * <p>The stage completes when the request is recorded in the journal. It fails with {@link GraphRejectedException}
+     * in the same cases as {@link #trigger}, if the range contains no scheduled time or a future one, and if more than
+     * 1,000 runs would then be waiting.
+     *
+     * @param from the start of the range, inclusive
+     * @param to the end of the range, inclusive
+     * @param by the name of the requester, which is recorded in the journal
+     * @return a stage with the ids of all runs in the range, oldest first
+     */
+    default CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+        throw new UnsupportedOperationException(
+                "this handle cannot backfill " + id() + "; use the session of a client, outside of any task");
     }
 
     /**

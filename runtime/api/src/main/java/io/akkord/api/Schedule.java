@@ -1,5 +1,7 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Added;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -10,10 +12,12 @@ import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Defines the times of a {@linkplain Session#schedule(String, Schedule, Task) recurring graph} by a cron expression and
- * a time zone.
+ * a time zone, and what happens to runs that overlap or were missed.
  *
  * <pre>{@code
  * Schedule nightly = Schedule.every("0 3 * * MON-FRI").in(ZoneId.of("Europe/Berlin"));
@@ -31,10 +35,34 @@ import java.util.Locale;
  * <p>When daylight saving time changes, a skipped time is due at the transition, and a repeated time is due once. An
  * expression that matches every hour follows the hours that actually elapse.
  *
+ * <p>By default, runs may overlap, and only the latest of several missed runs starts. Every run that is dropped is
+ * logged, and counted in the status of the schedule. Instances are immutable.
+ *
  * @param cron the cron expression
  * @param zone the time zone in which the expression is evaluated
+ * @param overlap the policy for {@linkplain #withOverlap overlapping runs}, or empty for {@link Overlap#ALLOW}
+ * @param catchUp the window for {@linkplain #withCatchUp missed runs}, or empty if only the latest one starts
  */
-public record Schedule(String cron, ZoneId zone) {
+public record Schedule(String cron, ZoneId zone, @Added Optional<Overlap> overlap, @Added Optional<Duration> catchUp) {
+    /** Counts, in the status of a schedule, the runs that it has dropped. It is not set while there are none. */
+    public static final Attributes.Key<Long> DROPPED_RUNS = new Attributes.Key<>("dropped-runs", Long::valueOf);
+
+    /** Specifies what happens to a run that becomes due before the previous run has ended. */
+    public enum Overlap {
+        /** Starts the run at once. This is the default. */
+        ALLOW,
+        /** Drops the run. */
+        SKIP,
+        /** Starts the run when the previous one has ended. A newer run takes the place of one that is still waiting. */
+        BUFFER_ONE,
+        /** Starts all runs in order, each when the one before has ended. At most 1,000 runs wait. */
+        BUFFER_ALL,
+        /** Cancels the previous run, and then acts like {@link #BUFFER_ONE} while that run cleans up. */
+        CANCEL_PREVIOUS
+    }
+
+    private static final Duration SHORTEST_CATCH_UP = Duration.ofSeconds(10);
+    private static final Duration LONGEST_CATCH_UP = Duration.ofDays(36_500);
 
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -42,10 +70,30 @@ public record Schedule(String cron, ZoneId zone) {
     /**
      * Creates a schedule.
      *
-     * @throws IllegalArgumentException if the cron expression is invalid or never matches
+     * @throws IllegalArgumentException if the cron expression is invalid or never matches, or if the catch-up window is
+     *     out of range
      */
     public Schedule {
         new CronFields(cron).first(LocalDate.EPOCH.atStartOfDay());
+        overlap = Objects.requireNonNullElse(overlap, Optional.<Overlap>empty()).filter(each -> each != Overlap.ALLOW);
+        catchUp = Objects.requireNonNullElse(catchUp, Optional.empty());
+        catchUp.ifPresent(Schedule::requireWindow);
+    }
+
+    /**
+     * Creates a schedule with the default policies.
+     *
+     * @throws IllegalArgumentException if the cron expression is invalid or never matches
+     */
+    public Schedule(String cron, ZoneId zone) {
+        this(cron, zone, Optional.empty(), Optional.empty());
+    }
+
+    private static void requireWindow(Duration window) {
+        if (window.compareTo(SHORTEST_CATCH_UP) < 0 || window.compareTo(LONGEST_CATCH_UP) > 0) {
+            throw new IllegalArgumentException(
+                    "the catch-up window is " + window + "; use one between 10 seconds and 36,500 days");
+        }
     }
 
     /**
@@ -71,7 +119,39 @@ public record Schedule(String cron, ZoneId zone) {
      *     offset does not
      */
     public Schedule in(ZoneId other) {
-        return new Schedule(cron, other);
+        return new Schedule(cron, other, overlap, catchUp);
+    }
+
+    /**
+     * Returns a copy with a policy for runs that become due before the previous run has ended. A run has ended when it
+     * has completed, failed or been cancelled. As long as that cannot be found out, the next run waits.
+     *
+     * <p>The policy never skips or cancels the runs of a catch-up, a {@linkplain GraphHandle#backfill backfill} or a
+     * {@linkplain GraphHandle#trigger trigger}. These start one after another, unless the policy is
+     * {@link Overlap#ALLOW}.
+     *
+     * <pre>{@code
+     * Schedule sync = Schedule.every("@hourly").withOverlap(Schedule.Overlap.SKIP);
+     * }</pre>
+     */
+    public Schedule withOverlap(Overlap policy) {
+        return new Schedule(cron, zone, Optional.of(policy), catchUp);
+    }
+
+    /**
+     * Returns a copy that makes up for the runs that were missed while no coordinator was up or the schedule was paused.
+     * They start oldest first. A run that is older than the window is dropped, even if it is the latest one. At most
+     * 1,000 runs can wait, so the oldest ones are dropped if there are more.
+     *
+     * <pre>{@code
+     * Schedule settlement = Schedule.every("@daily").withCatchUp(Duration.ofDays(7));
+     * }</pre>
+     *
+     * @param window how old a missed run may be when the schedule continues, from 10 seconds to 36,500 days
+     * @throws IllegalArgumentException if the window is out of that range
+     */
+    public Schedule withCatchUp(Duration window) {
+        return new Schedule(cron, zone, overlap, Optional.of(window));
     }
 
     /**

@@ -378,13 +378,15 @@ public interface Session extends AutoCloseable {
     /**
      * Runs a task at every time of a schedule, each time in a {@linkplain Schedule#runOf separate graph}. The
      * coordinator starts the runs, so the client does not have to stay connected. If runs are missed while no
-     * coordinator is up, only the latest missed run is started.
+     * coordinator is up, only the latest one starts, unless the schedule has a
+     * {@linkplain Schedule#withCatchUp catch-up window}.
      *
      * <p>Scheduling the same name again replaces the times and the task for future runs, so a service can call this
      * method at every startup.
      *
-     * <p>A run starts on time even if the previous run has failed or is still running. Use {@link Task#withLimit} with
-     * one permit to keep the tasks of different runs from overlapping.
+     * <p>A run starts on time even if the previous run has failed or is still running. To keep runs apart, use
+     * {@link Schedule#withOverlap}. The handle can also {@linkplain GraphHandle#trigger trigger} a run and
+     * {@linkplain GraphHandle#backfill backfill} past times.
      *
      * <pre>{@code
      * akkord.schedule("nightly", Schedule.every("0 3 * * *"), Task.call(String::length, "tea"));

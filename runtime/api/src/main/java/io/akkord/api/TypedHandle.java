@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import java.lang.invoke.MethodType;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,16 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     @Override
     public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> stateType) {
         return graph.exposed(name, stateType);
+    }
+
+    @Override
+    public CompletionStage<GraphId> trigger(String by) {
+        return graph.trigger(by);
+    }
+
+    @Override
+    public CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+        return graph.backfill(from, to, by);
     }
 
     @Override

@@ -55,6 +55,8 @@ class SoakTest {
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
                         // A journal that loses its end breaks most invariants by design; LostEndTest covers it.
                         .filter(type -> type != GraphEvent.EventsLost.class)
+                        // No simulated clock is set back so far; ScheduleRunsTest covers it.
+                        .filter(type -> type != GraphEvent.ScheduleRewound.class)
                         .toList());
     }
 

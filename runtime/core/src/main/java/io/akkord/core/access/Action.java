@@ -12,6 +12,8 @@ public enum Action {
     SUBMIT(Right.SUBMITTER, "submit"),
     EXTEND(Right.SUBMITTER, "add to"),
     SCHEDULE(Right.SUBMITTER, "schedule"),
+    TRIGGER(Right.SUBMITTER, "trigger"),
+    BACKFILL(Right.SUBMITTER, "backfill"),
     SIGNAL(Right.SUBMITTER, "signal"),
     CANCEL(Right.SUBMITTER, "cancel"),
     CANCEL_TASK(Right.SUBMITTER, "cancel a task of"),

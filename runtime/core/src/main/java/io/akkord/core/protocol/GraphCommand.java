@@ -2,6 +2,7 @@ package io.akkord.core.protocol;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.Schedule;
 import java.util.List;
 
 /** What the supervisor of a graph understands. Commands travel inside of {@link GatewayCommand}, so they name their kind. */
@@ -175,6 +176,32 @@ public sealed interface GraphCommand {
 
     /** From a client: the times of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}. */
     record SetSchedule(String cron, String zone, byte[] run, Recipient<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
+
+    /**
+     * From a client: as {@link SetSchedule}, for a schedule whose policies are not the default ones.
+     *
+     * @param catchUpMillis the catch-up window, or 0 for none
+     */
+    record SetScheduleWithPolicies(
+            String cron,
+            String zone,
+            Schedule.Overlap overlap,
+            long catchUpMillis,
+            byte[] run,
+            Recipient<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
+
+    /**
+     * From a client: one more run of a schedule. Answer when the journal holds it: {@link ClientReply.ResultInline} with the due time
+     * as a packed array, or Refused.
+     *
+     * @param request the same in each repetition of the message
+     */
+    record TriggerRun(long request, String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From a client: the runs of a schedule in a range of the past, including its ends. Answer as for {@link TriggerRun}. */
+    record BackfillRuns(long request, long fromMillis, long toMillis, String by, Recipient<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
 
     /**

@@ -77,6 +77,8 @@ class CallerTest {
                         Action.SUBMIT,
                         Action.EXTEND,
                         Action.SCHEDULE,
+                        Action.TRIGGER,
+                        Action.BACKFILL,
                         Action.SIGNAL,
                         Action.CANCEL,
                         Action.CANCEL_TASK,

@@ -165,7 +165,7 @@ class WaitDecisionsTest {
     @Test
     void aRunIsSubmittedInEachLifeUntilThatIsRecordedAndOfMissedOnesTheLast() {
         submit(false, List.of(Task.awaiting("never", String.class)));
-        bench.scheduler.runs().set(new GraphEvent.ScheduleSet(Schedule.every("* * * * *"), new byte[] {1}, 0));
+        bench.scheduler.runs().set(Schedule.every("* * * * *"), new byte[] {1}, 0);
         dispatchedAt(MINUTE);
         assertThat(runs()).containsExactly(MINUTE);
 

@@ -12,6 +12,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.call.OutputNames;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -206,6 +207,16 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
             }
             throw ResultFetcher.exception(reply);
         }));
+    }
+
+    @Override
+    public CompletionStage<GraphId> trigger(String by) {
+        return gateway.forUser(control().trigger(bounded(by)));
+    }
+
+    @Override
+    public CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+        return gateway.forUser(control().backfill(from, to, bounded(by)));
     }
 
     private GraphControl control() {

@@ -6,21 +6,27 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.await.RunIds;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.packed.PackedReader;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Cancels and retries one graph, and replaces its code. Safe for use by several threads. */
+/** Cancels and retries one graph, replaces its code, and requests runs of a schedule. Safe for use by several threads. */
 record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<GraphStatus>> status) {
 
     private static final Duration CLEAN_UP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     CompletionStage<GraphStatus> terminate(String reason) {
         return gateway.ask(id.value(), client -> new GraphCommand.CancelGraph(reason, client))
@@ -80,6 +86,36 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                 .thenCompose(
                         mayReplace -> mayReplace ? status.get() : refused(ClusterFeature.CODE_REPLACEMENT.refusal()))
                 .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
+    }
+
+    CompletionStage<GraphId> trigger(String by) {
+        long request = gateway.runtime().unique();
+        return requestRuns(client -> new GraphCommand.TriggerRun(request, by, client))
+                .thenApply(runs -> runs.get(0));
+    }
+
+    CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+        long request = gateway.runtime().unique();
+        return requestRuns(client -> new GraphCommand.BackfillRuns(request, millis(from), millis(to), by, client));
+    }
+
+    /** An extreme instant has no number of milliseconds. The coordinator refuses the nearest one that has. */
+    private static long millis(Instant time) {
+        return time.isBefore(Instant.EPOCH) ? 0 : (time.isAfter(LATEST) ? LATEST : time).toEpochMilli();
+    }
+
+    private CompletionStage<List<GraphId>> requestRuns(Function<Recipient<ClientReply>, GraphCommand> request) {
+        return supports(ClusterFeature.SCHEDULE_POLICIES)
+                .thenCompose(may -> may ? status.get() : refused(ClusterFeature.SCHEDULE_POLICIES.refusal()))
+                .thenCompose(known -> gateway.ask(id.value(), request))
+                .thenApply(reply -> {
+                    if (!(reply instanceof ClientReply.ResultInline dueMillis)) {
+                        throw ResultFetcher.exception(reply);
+                    }
+                    return Arrays.stream(new PackedReader(dueMillis.value()).longs())
+                            .mapToObj(due -> RunIds.of(id, due))
+                            .toList();
+                });
     }
 
     /** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */

@@ -2,11 +2,13 @@ package io.akkord.execution.client;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.protocol.ClientReply;
@@ -52,15 +54,24 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     }
 
     GraphHandle<Void> schedule(String name, Schedule times, byte[] run) {
+        boolean hasPolicies = times.overlap().isPresent() || times.catchUp().isPresent();
+        if (hasPolicies && !gateway.finish(gateway.version().supports(ClusterFeature.SCHEDULE_POLICIES))) {
+            throw new GraphRejectedException(ClusterFeature.SCHEDULE_POLICIES.refusal());
+        }
         GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
+        String zone = times.zone().getId();
+        Schedule.Overlap overlap = times.overlap().orElse(Schedule.Overlap.ALLOW);
+        long catchUp = times.catchUp().map(Duration::toMillis).orElse(0L);
         expect(
                 gateway,
                 ClientReply.Accepted.class,
                 gateway.ask(
                         schedule.id().value(),
-                        client -> new GraphCommand.SetSchedule(
-                                times.cron(), times.zone().getId(), run, client)));
-        new StaleRuns(session, gateway, submitter).replace(schedule.id().value(), run);
+                        client -> hasPolicies
+                                ? new GraphCommand.SetScheduleWithPolicies(
+                                        times.cron(), zone, overlap, catchUp, run, client)
+                                : new GraphCommand.SetSchedule(times.cron(), zone, run, client)));
+        new StaleRuns(session, gateway, submitter).replace(schedule.id(), run);
         return schedule;
     }
 

@@ -5,15 +5,11 @@ import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.await.RunIds;
 import io.akkord.core.protocol.GraphCommand;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,16 +25,15 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
     private static final Duration WATCH = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
-    private static final DateTimeFormatter DUE = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
     private static final Logger LOG = LoggerFactory.getLogger(StaleRuns.class);
 
     /** @param run the encoded segment that the schedule has now */
-    void replace(String schedule, byte[] run) {
+    void replace(GraphId schedule, byte[] run) {
         long began = gateway.runtime().nanos();
         GraphFilter unfinished = GraphFilter.ALL.withPrefix(schedule + ".").withStates(GraphStatus.State.RUNNING);
         try {
             for (GraphStatus listed : gateway.finish(session.graphs(unfinished))) {
-                Optional<Instant> due = dueOf(schedule, listed.id());
+                Optional<Long> due = RunIds.dueMillis(schedule, listed.id());
                 if (due.isPresent() && isReplaceable(gateway.finish(settled(listed.id(), began)))) {
                     replace(listed.id(), due.get(), run);
                 }
@@ -48,16 +43,6 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
                     "the runs of schedule {} that wait for its former code could not be replaced: {}",
                     schedule,
                     e.getMessage());
-        }
-    }
-
-    private static Optional<Instant> dueOf(String schedule, GraphId run) {
-        try {
-            Instant due = DUE.parse(run.value().substring(schedule.length() + 1), Instant::from);
-            return Optional.of(due)
-                    .filter(time -> Schedule.runOf(schedule, time).equals(run));
-        } catch (DateTimeException otherGraph) {
-            return Optional.empty();
         }
     }
 
@@ -75,7 +60,7 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
                                 .thenCompose(again -> settled(again, began)));
     }
 
-    private void replace(GraphId id, Instant due, byte[] run) {
+    private void replace(GraphId id, long dueMillis, byte[] run) {
         session.delete(id);
         Submitter.Encoded encoded = Submitter.Encoded.of(run);
         gateway.finish(submitter.send(
@@ -87,7 +72,7 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
                         encoded.digest(),
                         GraphOptions.DEFAULT,
                         false,
-                        due.toEpochMilli(),
+                        dueMillis,
                         last,
                         client)));
     }

@@ -140,7 +140,9 @@ public final class JournalRules {
     }
 
     private void followPause(GraphEvent event) {
-        boolean starts = event instanceof GraphEvent.TasksDispatched || event instanceof GraphEvent.RunDue;
+        boolean starts = event instanceof GraphEvent.TasksDispatched
+                || event instanceof GraphEvent.RunDue
+                || event instanceof GraphEvent.RunStarted;
         require(Invariant.TIME_IS_KEPT, !(paused && starts), () -> event + " while the graph is paused");
         boolean ends = event instanceof GraphEvent.GraphUnpaused
                 || event instanceof GraphEvent.CancelRequested

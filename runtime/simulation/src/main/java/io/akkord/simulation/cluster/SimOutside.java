@@ -5,7 +5,6 @@ import static io.akkord.simulation.check.Checks.require;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.Schedule;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -24,8 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,6 +39,7 @@ public final class SimOutside {
     private final Set<Signal> answered = new HashSet<>();
     private final SimRequests requests;
     private final SimPauses pauses;
+    private final SimSchedule schedule;
     private long publications;
     private long decisions;
 
@@ -55,6 +53,7 @@ public final class SimOutside {
         this.world = world;
         this.requests = world.requests();
         this.pauses = new SimPauses(world);
+        this.schedule = new SimSchedule(world);
         this.dice = new SimRandom(world.plan().seed() * 0x9E3779B97F4A7C15L + 0x07751DEL);
     }
 
@@ -141,29 +140,18 @@ public final class SimOutside {
 
     /** A service sets its schedule again and again, and sometimes with other times. */
     private void schedule() {
-        Schedule times = Schedule.every(dice.chance(0.8) ? "*/2 * * * * *" : "*/7 * * * * *");
-        requests.ask(client ->
-                new GraphCommand.SetSchedule(times.cron(), times.zone().getId(), new byte[] {1}, client));
+        schedule.set(dice.chance(0.8) ? "*/2 * * * * *" : "*/7 * * * * *");
     }
 
     /** Answers the supervisor in the name of another graph. A shared result is published anew all the time. */
-    void otherGraphReceives(GraphCommand command) {
-        ClientReply reply = command instanceof GraphCommand.SubmitGraph run
-                ? submitRun(run.life())
-                : new ClientReply.ResultInline(encode(SHARED_RESULTS + publications++));
+    void otherGraphReceives(GraphId other, GraphCommand command) {
+        ClientReply reply = schedule.answer(other, command)
+                .orElseGet(() -> new ClientReply.ResultInline(encode(SHARED_RESULTS + publications++)));
         if (!world.network().losesTransfer()) {
             world.time().after(dice.nanos(PATIENCE), () -> ((GraphCommand.OfClient) command)
                     .replyTo()
                     .tell(reply));
         }
-    }
-
-    private ClientReply submitRun(long dueMillis) {
-        if (world.seams().submitsRuns()) {
-            Objects.requireNonNull(world.workflow()).times().runSubmitted(dueMillis);
-        }
-        return new ClientReply.Accepted(new GraphStatus(
-                new GraphId("run"), GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.empty()));
     }
 
     /** The operator knows what was deployed, and never abandons a call that the new code repeats with other arguments. */

@@ -195,7 +195,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
 
     @Override
     public void tell(GraphId other, GraphCommand command) {
-        world.outside().otherGraphReceives(command);
+        world.outside().otherGraphReceives(other, command);
     }
 
     @Override

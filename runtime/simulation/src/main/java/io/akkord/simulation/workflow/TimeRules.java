@@ -2,8 +2,10 @@ package io.akkord.simulation.workflow;
 
 import static io.akkord.simulation.check.Checks.require;
 
+import io.akkord.api.Schedule;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.check.Invariant;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +17,12 @@ public final class TimeRules {
     private final Map<Integer, Long> timers = new HashMap<>();
     private final BitSet limitedCalls = new BitSet();
     private final Set<Long> runs = new HashSet<>();
+    private final Set<Long> queued = new HashSet<>();
+    private final Set<Long> requests = new HashSet<>();
+    private final Set<Long> waiting = new HashSet<>();
+    private final Set<Long> started = new HashSet<>();
+    private final Set<Long> ended = new HashSet<>();
+    private Schedule.Overlap overlap = Schedule.Overlap.ALLOW;
     private long lastDue;
 
     void accept(GraphEvent event) {
@@ -35,14 +43,43 @@ public final class TimeRules {
         } else if (event instanceof GraphEvent.GraphResumed) {
             // A call that runs again has its whole time again.
             limitedCalls.clear();
-        } else if (event instanceof GraphEvent.RunDue due) {
-            require(
-                    Invariant.RUN_IS_ONCE,
-                    due.dueMillis() > lastDue && (lastDue == 0 || runs.contains(lastDue)),
-                    () -> "a run is due at " + due.dueMillis() + " after the one at " + lastDue + "; submitted are "
-                            + runs);
-            lastDue = due.dueMillis();
+        } else {
+            followSchedule(event);
         }
+    }
+
+    private void followSchedule(GraphEvent event) {
+        if (event instanceof GraphEvent.SchedulePoliciesSet set) {
+            overlap = set.overlap();
+        } else if (event instanceof GraphEvent.RunDue due) {
+            queue(due.dueMillis());
+            start(due.dueMillis());
+        } else if (event instanceof GraphEvent.RunsQueued due) {
+            Arrays.stream(due.dueMillis()).forEach(this::queue);
+        } else if (event instanceof GraphEvent.RunsRequested requested) {
+            require(Invariant.RUN_IS_ONCE, requests.add(requested.request()), () -> "a request is recorded twice");
+            Arrays.stream(requested.dueMillis()).forEach(waiting::add);
+        } else if (event instanceof GraphEvent.RunStarted run) {
+            start(run.dueMillis());
+        }
+    }
+
+    private void queue(long due) {
+        require(Invariant.RUN_IS_ONCE, queued.add(due), () -> "the run at " + due + " becomes due twice");
+        waiting.add(due);
+    }
+
+    private void start(long due) {
+        require(
+                Invariant.RUN_IS_ONCE,
+                waiting.remove(due) && (lastDue == 0 || runs.contains(lastDue)),
+                () -> "the run at " + due + " starts after the one at " + lastDue + "; submitted are " + runs);
+        require(
+                Invariant.RUN_IS_ONCE,
+                overlap == Schedule.Overlap.ALLOW || lastDue == 0 || ended.contains(lastDue),
+                () -> "the run at " + due + " starts before the one at " + lastDue + " has ended");
+        started.add(due);
+        lastDue = due;
     }
 
     boolean isDue(int task, long wallMillis) {
@@ -53,8 +90,13 @@ public final class TimeRules {
     public void runSubmitted(long dueMillis) {
         require(
                 Invariant.RUN_IS_ONCE,
-                dueMillis <= lastDue,
+                started.contains(dueMillis),
                 () -> "the run at " + dueMillis + " is submitted before it is recorded");
         runs.add(dueMillis);
+    }
+
+    /** The schedule may have been told that a run has ended. */
+    public void runEnded(long dueMillis) {
+        ended.add(dueMillis);
     }
 }

@@ -11,6 +11,7 @@ import io.akkord.cluster.cli.graph.PauseCommand;
 import io.akkord.cluster.cli.graph.ResultCommand;
 import io.akkord.cluster.cli.graph.ResumeCommand;
 import io.akkord.cluster.cli.graph.RetryCommand;
+import io.akkord.cluster.cli.graph.RunsCommand;
 import io.akkord.cluster.cli.graph.SignalCommand;
 import io.akkord.cluster.cli.graph.StatusCommand;
 import io.akkord.cluster.cli.graph.SubmitCommand;
@@ -70,6 +71,8 @@ public final class Main {
                 .add("logs", () -> new TaskCommand.Logs(context))
                 .add("stack", () -> new TaskCommand.Stacks(context))
                 .add("signal", () -> new SignalCommand(context))
+                .add("trigger", () -> new RunsCommand.Trigger(context))
+                .add("backfill", () -> new RunsCommand.Backfill(context))
                 .add("retry", () -> new RetryCommand(context))
                 .add("pause", () -> new PauseCommand(context))
                 .add("cancel", () -> new CancelCommand(context))

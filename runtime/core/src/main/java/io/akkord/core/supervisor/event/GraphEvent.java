@@ -4,6 +4,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.await.DropCause;
 import io.akkord.core.await.Given;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.Decided;
@@ -311,8 +312,38 @@ public sealed interface GraphEvent {
      */
     record ScheduleSet(Schedule times, byte[] run, long wallMillis) implements GraphEvent {}
 
-    /** The run of this wall time is to be submitted; earlier ones that were not never are. */
+    /** Before cluster version 4: the run of this wall time is to be submitted; earlier ones that were not never are. */
     record RunDue(long dueMillis) implements GraphEvent {}
+
+    /**
+     * The schedule has these policies from now on.
+     *
+     * @param catchUpMillis the catch-up window, or 0 if only the latest missed run starts
+     */
+    record SchedulePoliciesSet(Schedule.Overlap overlap, long catchUpMillis) implements GraphEvent {}
+
+    /** Consecutive times of the schedule have come, and their runs wait for their start. */
+    record RunsQueued(long[] dueMillis, boolean catchUp, long wallMillis) implements GraphEvent {}
+
+    /**
+     * A client has triggered a run or requested a backfill, and these runs wait for their start.
+     *
+     * @param request by which it is known if it is sent again
+     */
+    record RunsRequested(long request, long[] dueMillis, String by, long wallMillis) implements GraphEvent {
+        public RunsRequested {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /** A waiting run is to be submitted. */
+    record RunStarted(long dueMillis, long wallMillis) implements GraphEvent {}
+
+    /** So many runs, which were due from the first time to the last, do not start. */
+    record RunsDropped(DropCause cause, long count, long firstMillis, long lastMillis) implements GraphEvent {}
+
+    /** The clock was set back, and the schedule continues from this time. */
+    record ScheduleRewound(long wallMillis) implements GraphEvent {}
 
     /**
      * The run that was due is not submitted again.

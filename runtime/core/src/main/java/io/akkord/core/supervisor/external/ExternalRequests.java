@@ -1,23 +1,18 @@
 package io.akkord.core.supervisor.external;
 
 import io.akkord.api.Awaited;
-import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.Schedule;
+import io.akkord.core.await.RunIds;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Instruction;
-import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.GraphContext;
 import io.akkord.core.supervisor.requests.HeldReplies;
 import io.akkord.core.supervisor.status.TaskResult;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +22,8 @@ public final class ExternalRequests {
 
     private final GraphContext graph;
     private final GraphScheduler scheduler;
-    private final HeldReplies replies;
+    private final ScheduleRequests schedule;
+    private final PreviousRunWatch previousRun;
     private final SignalIntake signals;
     private final List<ResultImport> imports = new ArrayList<>();
     private long lastNanos;
@@ -35,9 +31,11 @@ public final class ExternalRequests {
     public ExternalRequests(GraphContext graph, HeldReplies replies) {
         this.graph = graph;
         this.scheduler = graph.scheduler();
-        this.replies = replies;
+        this.schedule = new ScheduleRequests(graph, replies);
+        this.previousRun = new PreviousRunWatch(graph);
         this.signals = new SignalIntake(graph, replies);
         this.lastNanos = graph.nanos();
+        scheduler.waits().watch(previousRun);
     }
 
     /** Takes a command; false if it is none of these. */
@@ -46,11 +44,9 @@ public final class ExternalRequests {
             signals.take(part);
         } else if (command instanceof GraphCommand.SendSignal signal) {
             signals.take(signal);
-        } else if (command instanceof GraphCommand.SetSchedule set) {
-            replies.acknowledgeUnless(schedule(set), set.replyTo());
         } else if (command instanceof GraphCommand.GetStored get) {
             stored(get.key()).ifPresent(get.replyTo()::tell);
-        } else {
+        } else if (!schedule.take(command)) {
             return false;
         }
         lastNanos = graph.nanos();
@@ -60,15 +56,6 @@ public final class ExternalRequests {
     /** Whether no command has come for so long, and no signal is on its way. */
     public boolean isQuietFor(Duration time) {
         return graph.nanos() - lastNanos >= time.toNanos() && !signals.isStoring();
-    }
-
-    private Optional<String> schedule(GraphCommand.SetSchedule set) {
-        try {
-            Schedule times = new Schedule(set.cron(), ZoneId.of(set.zone()));
-            return scheduler.runs().set(new GraphEvent.ScheduleSet(times, set.run(), graph.wallMillis()));
-        } catch (IllegalArgumentException | DateTimeException unknown) {
-            return Optional.of("the coordinator cannot read the schedule: " + unknown.getMessage());
-        }
     }
 
     private Optional<ClientReply> stored(String key) {
@@ -88,8 +75,7 @@ public final class ExternalRequests {
         if (instruction instanceof Instruction.TakeResult take) {
             takeResult(take.task(), take.result());
         } else if (instruction instanceof Instruction.SubmitRun run) {
-            GraphId id = Schedule.runOf(graph.id().value(), Instant.ofEpochMilli(run.dueMillis()));
-            new RunSubmission(graph, id, run).start();
+            new RunSubmission(graph, RunIds.of(graph.id(), run.dueMillis()), run).start();
         }
     }
 
@@ -117,6 +103,11 @@ public final class ExternalRequests {
     public void end(boolean mayResume) {
         imports.forEach(ResultImport::stop);
         imports.clear();
+        previousRun.stop();
+        int waiting = graph.state().schedule().waiting().size();
+        if (waiting > 0) {
+            graph.warn("schedule " + graph.id() + " has ended and drops the runs that were waiting: " + waiting);
+        }
         if (!mayResume) {
             scheduler.waits().stored().forEach(graph.host().files()::release);
         }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.external;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
@@ -15,6 +16,7 @@ import java.util.Optional;
 final class RunSubmission extends CrossGraphRequest {
     private final long dueMillis;
     private final byte[] segment;
+    private String refusal = "";
 
     RunSubmission(GraphContext graph, GraphId id, Instruction.SubmitRun run) {
         super(graph, id);
@@ -28,12 +30,24 @@ final class RunSubmission extends CrossGraphRequest {
                 1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, dueMillis, segment, self);
     }
 
+    /** A run that exists with the schedule's former work refuses the present work, but it has started and is not dropped. */
     @Override
     void take(ClientReply reply) {
-        outcomeOf(reply).ifPresent(refusal -> {
-            stop();
-            graph.scheduler().runs().submitted(refusal);
-        });
+        if (reply instanceof ClientReply.Status known) {
+            end(known.status().state() == GraphStatus.State.SUBMITTING ? refusal : "");
+        } else if (reply instanceof ClientReply.Refused) {
+            outcomeOf(reply).ifPresent(why -> {
+                refusal = why;
+                ask(GraphCommand.GetStatus::new);
+            });
+        } else {
+            outcomeOf(reply).ifPresent(this::end);
+        }
+    }
+
+    private void end(String outcome) {
+        stop();
+        graph.scheduler().runs().submitted(outcome);
     }
 
     /** Returns the refusal to record, which is an empty text for an accepted run, or nothing if the request has to be repeated. */

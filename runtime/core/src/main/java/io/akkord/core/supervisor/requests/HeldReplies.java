@@ -48,7 +48,7 @@ public final class HeldReplies {
         }
     }
 
-    void sendAfterCommit(Recipient<ClientReply> client, ClientReply reply) {
+    public void sendAfterCommit(Recipient<ClientReply> client, ClientReply reply) {
         afterCommit(() -> graph.host().reply(client, reply));
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.await.ScheduleState;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -122,15 +123,38 @@ final class EventAppliers {
                 exposed -> truth.exposed.put(exposed.name(), exposed.value()));
         on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
-        on(GraphEvent.ScheduleSet.class, set -> truth.schedule.set(set.times(), set.run(), set.wallMillis()));
-        on(GraphEvent.RunDue.class, due -> truth.schedule.due(due.dueMillis()));
-        on(GraphEvent.RunSubmitted.class, run -> truth.schedule.submitted(run.refusal()));
+        registerSchedule(truth.schedule);
 
         on(GraphEvent.WorkerLeaving.class, truth.workers::leaving);
         on(GraphEvent.WorkerLost.class, losses::lose);
 
         on(GraphEvent.ResultsCarried.class, compaction::carry);
         on(GraphEvent.GraphRestated.class, compaction::restate);
+    }
+
+    private void registerSchedule(ScheduleState schedule) {
+        on(GraphEvent.ScheduleSet.class, set -> schedule.set(set.times(), set.run(), set.wallMillis()));
+        on(GraphEvent.RunDue.class, due -> schedule.due(due.dueMillis()));
+        on(GraphEvent.RunSubmitted.class, run -> schedule.submitted(run.refusal()));
+        ClusterFeature policies = ClusterFeature.SCHEDULE_POLICIES;
+        on(
+                policies,
+                GraphEvent.SchedulePoliciesSet.class,
+                set -> schedule.setPolicies(set.overlap(), set.catchUpMillis()));
+        on(
+                policies,
+                GraphEvent.RunsQueued.class,
+                runs -> schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis()));
+        on(
+                policies,
+                GraphEvent.RunsRequested.class,
+                runs -> schedule.request(runs.request(), runs.dueMillis(), runs.wallMillis()));
+        on(policies, GraphEvent.RunStarted.class, run -> schedule.start(run.dueMillis(), run.wallMillis()));
+        on(
+                policies,
+                GraphEvent.RunsDropped.class,
+                runs -> schedule.drop(runs.cause(), runs.count(), runs.firstMillis(), runs.lastMillis()));
+        on(policies, GraphEvent.ScheduleRewound.class, rewound -> schedule.rewind(rewound.wallMillis()));
     }
 
     private <E extends GraphEvent> void on(Class<E> kind, Consumer<E> applier) {

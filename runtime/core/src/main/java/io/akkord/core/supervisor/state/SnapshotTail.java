@@ -55,6 +55,7 @@ final class SnapshotTail {
         }
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             out.unsigned(truth.version).signed(truth.pausedMillis);
+            truth.schedule.writeRestTo(out);
         }
     }
 
@@ -124,6 +125,7 @@ final class SnapshotTail {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             truth.version = in.unsignedInt();
             truth.pausedMillis = in.signed();
+            truth.schedule.readRestFrom(in);
         } else {
             truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);
         }
