@@ -55,8 +55,8 @@ class SoakTest {
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
                         // A journal that loses its end breaks most invariants by design; LostEndTest covers it.
                         .filter(type -> type != GraphEvent.EventsLost.class)
-                        // No simulated clock is set back so far; ScheduleRunsTest covers it.
-                        .filter(type -> type != GraphEvent.ScheduleRewound.class)
+                        // No simulated schedule has an old cluster or a clock that was ahead; see ScheduleRunsTest.
+                        .filter(type -> type != GraphEvent.RunDue.class && type != GraphEvent.ScheduleRewound.class)
                         .toList());
     }
 

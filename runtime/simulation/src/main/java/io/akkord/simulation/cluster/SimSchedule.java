@@ -3,6 +3,7 @@ package io.akkord.simulation.cluster;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
+import io.akkord.core.await.DropCause;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.simulation.engine.SimRandom;
@@ -15,6 +16,13 @@ import java.util.Optional;
 
 /** The owner of a schedule, and its runs. Half of the owners use policies, triggers and backfills. It has dice of its own. */
 final class SimSchedule {
+    /** What a schedule may warn of. Its runs are never refused, and the clock is never set back far. */
+    static final List<String> WARNINGS = List.of(
+            DropCause.MISSED.text(),
+            DropCause.OVERLAP.text(),
+            "drops the runs that were waiting",
+            "cannot tell whether");
+
     private record Run(long dueMillis, long endNanos) {}
 
     private final World world;

@@ -188,6 +188,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
                                 " has failed: ",
                                 SimStorage.UNAVAILABLE)
                         .anyMatch(warning::contains)
+                || SimSchedule.WARNINGS.stream().anyMatch(warning::contains)
                 || Stream.of(Condition.values()).anyMatch(condition -> warning.contains(": " + condition.word() + ": "))
                 || (warning.contains("the next attempt")
                         && lastCommit.stream().anyMatch(GraphEvent.RetryScheduled.class::isInstance));
