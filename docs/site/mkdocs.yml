@@ -102,6 +102,7 @@ nav:
           - guides/workflows/effects.md
           - guides/workflows/sagas.md
           - guides/workflows/signals.md
+          - guides/workflows/schedules.md
           - guides/workflows/spring.md
       - Tables and SQL:
           - guides/tables/tables.md
