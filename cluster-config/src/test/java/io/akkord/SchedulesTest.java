@@ -133,6 +133,17 @@ class SchedulesTest {
     }
 
     @Test
+    void aTriggeredRunThatNothingHoldsUpExistsWhenTheTriggerReturns() {
+        GraphHandle<Void> job = akkord.schedule("job", HOURLY.withOverlap(Overlap.SKIP), Task.literal(7));
+
+        for (int i = 0; i < 2; i++) {
+            GraphStatus run = Results.await(
+                    job.trigger("ada").thenCompose(id -> akkord.attach(id).status()));
+            assertThat(akkord.attach(run.id(), Integer.class).await()).isEqualTo(7);
+        }
+    }
+
+    @Test
     void aBackfillRunsEachMissingTimeOnceAndInOrderAlsoAfterTheWorkHasChanged() {
         schedule(HOURLY.withOverlap(Overlap.SKIP), 1);
         akkord.advance(Duration.ofMinutes(70));

@@ -183,12 +183,14 @@ public interface GraphHandle<T> {
      * the present. Unless the schedule allows {@linkplain Schedule#withOverlap overlapping runs}, the run waits for the
      * earlier ones.
      *
-     * <p>The stage completes when the request is recorded in the journal, and the run's graph exists once the run has
-     * started. The stage fails with {@link GraphRejectedException} if this graph is not a running schedule, is paused,
-     * or already has 1,000 waiting runs.
+     * <p>The stage completes when the run has started, so that you can attach to it. If the run has to wait for an
+     * earlier one, the stage completes when the request is recorded in the journal, and the run's graph does not exist
+     * yet. The stage fails with {@link GraphRejectedException} if this graph is not a running schedule, is paused, or
+     * already has 1,000 waiting runs.
      *
      * <pre>{@code
      * GraphId run = Results.await(akkord.attach("nightly").trigger("alice"));
+     * Object result = akkord.attach(run, Object.class).await();
      * }</pre>
      *
      * @param by the name of the requester, which is recorded in the journal
@@ -205,9 +207,9 @@ public interface GraphHandle<T> {
      * {@linkplain Schedule#withOverlap overlapping runs}. A run whose {@linkplain Schedule#runOf id} is still taken does
      * not run again, so {@linkplain Session#delete delete} a run first to repeat it.
      *
-     * <p>The stage completes when the request is recorded in the journal. It fails with {@link GraphRejectedException}
-     * in the same cases as {@link #trigger}, if the range contains no scheduled time or a future one, and if more than
-     * 1,000 runs would then be waiting.
+     * <p>The stage completes when the request is recorded in the journal, which may be before the runs exist. It fails
+     * with {@link GraphRejectedException} in the same cases as {@link #trigger}, if the range contains no scheduled time
+     * or a future one, and if more than 1,000 runs would then be waiting.
      *
      * @param from the start of the range, inclusive
      * @param to the end of the range, inclusive

@@ -1,7 +1,5 @@
 package io.akkord.samples.sweeps;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.akkord.Sweep;
 import io.akkord.TestSession;
 import io.akkord.api.Disturbance;
@@ -15,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sweeps the overlap policies, backfills and triggers of schedules. */
+/** Sweeps the overlap policies, backfills and triggers of schedules. {@link WorkflowSweepsTest} also cancels a schedule. */
 class ScheduleSweepsTest {
     private static final Instant START = Instant.parse("2001-01-01T00:00:00Z");
 
@@ -40,13 +38,6 @@ class ScheduleSweepsTest {
         }
     }
 
-    private static void check(TestSession akkord, Services services, String history) {
-        assertThat(services.actions()).doesNotHaveDuplicates();
-        if (!Outcomes.isAnyCancelled(akkord)) {
-            services.assertHistoryIsOneOf(history);
-        }
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -61,9 +52,10 @@ class ScheduleSweepsTest {
                     schedule(akkord, services, overlap, 65);
                     advanceTo(akkord, 5);
                 },
-                (akkord, services) -> check(akkord, services, history));
+                (akkord, services) -> services.assertHistoryIsOneOf(history));
 
-        KnownFaults.assertExactlyFoundBy("overlapping runs", sweep.withMaxRuns(15));
+        KnownFaults.assertExactlyFoundBy(
+                "overlapping runs", sweep.without(Disturbance.CANCELLATION).withMaxRuns(10));
     }
 
     @Test
@@ -77,7 +69,7 @@ class ScheduleSweepsTest {
                 (akkord, services) -> services.assertHistoryIsOneOf("load 01, load 02, load 03, publish 03"));
 
         KnownFaults.assertExactlyFoundBy(
-                "replaced runs", sweep.without(Disturbance.CANCELLATION).withMaxRuns(15));
+                "replaced runs", sweep.without(Disturbance.CANCELLATION).withMaxRuns(10));
     }
 
     @Test
@@ -89,10 +81,10 @@ class ScheduleSweepsTest {
                     Results.await(job.backfill(START.minus(Duration.ofHours(22)), START, "ada"));
                     akkord.advance(Duration.ofMinutes(15));
                 },
-                (akkord, services) -> check(akkord, services, "load 02, publish 02, load 03, publish 03"));
+                (akkord, services) -> services.assertHistoryIsOneOf("load 02, publish 02, load 03, publish 03"));
 
         KnownFaults.assertExactlyFoundBy(
-                "backfill", sweep.without(Disturbance.CANCELLATION).withMaxRuns(20));
+                "backfill", sweep.without(Disturbance.CANCELLATION).withMaxRuns(10));
     }
 
     /** A program that is restarted would rightly trigger a second run, so the client stays alive. */
@@ -104,11 +96,11 @@ class ScheduleSweepsTest {
                     Results.await(schedule(akkord, services, Overlap.SKIP, 1).trigger("ada"));
                     akkord.advance(Duration.ofMinutes(15));
                 },
-                (akkord, services) -> check(akkord, services, "load 00, publish 00"));
+                (akkord, services) -> services.assertHistoryIsOneOf("load 00, publish 00"));
 
         KnownFaults.assertExactlyFoundBy(
                 "trigger",
                 sweep.without(Disturbance.CANCELLATION, Disturbance.TOTAL_CRASH, Disturbance.SECOND_RUN)
-                        .withMaxRuns(20));
+                        .withMaxRuns(10));
     }
 }

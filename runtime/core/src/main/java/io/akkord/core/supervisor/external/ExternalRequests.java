@@ -23,7 +23,6 @@ public final class ExternalRequests {
     private final GraphContext graph;
     private final GraphScheduler scheduler;
     private final ScheduleRequests schedule;
-    private final PreviousRunWatch previousRun;
     private final SignalIntake signals;
     private final List<ResultImport> imports = new ArrayList<>();
     private long lastNanos;
@@ -32,10 +31,9 @@ public final class ExternalRequests {
         this.graph = graph;
         this.scheduler = graph.scheduler();
         this.schedule = new ScheduleRequests(graph, replies);
-        this.previousRun = new PreviousRunWatch(graph);
         this.signals = new SignalIntake(graph, replies);
         this.lastNanos = graph.nanos();
-        scheduler.waits().watch(previousRun);
+        scheduler.waits().watch(schedule);
     }
 
     /** Takes a command; false if it is none of these. */
@@ -103,11 +101,7 @@ public final class ExternalRequests {
     public void end(boolean mayResume) {
         imports.forEach(ResultImport::stop);
         imports.clear();
-        previousRun.stop();
-        int waiting = graph.state().schedule().waiting().size();
-        if (waiting > 0) {
-            graph.warn("schedule " + graph.id() + " has ended and drops the runs that were waiting: " + waiting);
-        }
+        schedule.end();
         if (!mayResume) {
             scheduler.waits().stored().forEach(graph.host().files()::release);
         }

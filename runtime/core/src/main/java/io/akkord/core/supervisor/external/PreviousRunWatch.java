@@ -57,6 +57,11 @@ final class PreviousRunWatch implements Deadlines {
         }
     }
 
+    /** Whether the last answer did not say that the awaited run has ended. */
+    boolean isHoldingUp() {
+        return last != null && last.isOver() && last.isAwaited();
+    }
+
     void stop() {
         if (last != null) {
             last.stop();

@@ -8,16 +8,36 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.host.GraphContext;
 import io.akkord.core.supervisor.requests.HeldReplies;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.waits.Deadlines;
 import io.akkord.core.supervisor.waits.RunRequests;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Takes the requests by which clients set a schedule, trigger it and backfill it. */
-record ScheduleRequests(GraphContext graph, HeldReplies replies) {
+/**
+ * Takes the requests by which clients set a schedule, trigger it and backfill it. A request for runs is answered when its first run
+ * exists, so that the client can wait for the result, or as soon as that run is known to be held up.
+ */
+final class ScheduleRequests implements Deadlines {
+    private record Request(Recipient<ClientReply> client, long[] dueMillis) {}
+
+    private final GraphContext graph;
+    private final HeldReplies replies;
+    private final PreviousRunWatch previousRun;
+    private final List<Request> unanswered = new ArrayList<>();
+
+    ScheduleRequests(GraphContext graph, HeldReplies replies) {
+        this.graph = graph;
+        this.replies = replies;
+        this.previousRun = new PreviousRunWatch(graph);
+    }
 
     /** Returns false for any other command. */
     boolean take(GraphCommand command) {
@@ -54,13 +74,53 @@ record ScheduleRequests(GraphContext graph, HeldReplies replies) {
 
     private void answer(Recipient<ClientReply> client, Function<RunRequests, long[]> request) {
         try {
-            long[] dueMillis = request.apply(graph.scheduler().runs().requests());
-            replies.sendAfterCommit(
-                    client,
-                    new ClientReply.ResultInline(
-                            new PackedWriter().longs(dueMillis).toBytes()));
+            unanswered.add(
+                    new Request(client, request.apply(graph.scheduler().runs().requests())));
+            graph.requestDecision();
+            if (graph.state().isEnded()) {
+                answerSettled();
+            }
         } catch (GraphRejectedException refused) {
             replies.acknowledgeUnless(Optional.of(String.valueOf(refused.getMessage())), client);
+        }
+    }
+
+    @Override
+    public long nextDueMillis() {
+        return previousRun.nextDueMillis();
+    }
+
+    @Override
+    public void advance(long wallMillis) {
+        previousRun.advance(wallMillis);
+        answerSettled();
+    }
+
+    private void answerSettled() {
+        for (Iterator<Request> each = unanswered.iterator(); each.hasNext(); ) {
+            Request request = each.next();
+            if (isSettled(request.dueMillis()[0])) {
+                each.remove();
+                byte[] times = new PackedWriter().longs(request.dueMillis()).toBytes();
+                replies.sendAfterCommit(request.client(), new ClientReply.ResultInline(times));
+            }
+        }
+    }
+
+    private boolean isSettled(long dueMillis) {
+        GraphView state = graph.state();
+        boolean isUnderWay = state.schedule().waiting().contains(dueMillis)
+                || state.schedule().submitting().equals(Optional.of(dueMillis));
+        return !isUnderWay || previousRun.isHoldingUp() || state.pause().isPresent() || state.isEnded();
+    }
+
+    /** The end of the graph is recorded. */
+    void end() {
+        previousRun.stop();
+        answerSettled();
+        int waiting = graph.state().schedule().waiting().size();
+        if (waiting > 0) {
+            graph.warn("schedule " + graph.id() + " has ended and drops the runs that were waiting: " + waiting);
         }
     }
 }
