@@ -13,6 +13,8 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Schedule.Overlap;
 import io.akkord.api.Task;
+import io.akkord.execution.inline.InlineCluster;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,6 +82,38 @@ class SchedulesTest {
 
         assertThat(lines()).isEqualTo(expected);
         assertThat(status(job).message().orElseThrow()).contains(message);
+    }
+
+    @Test
+    void theStatusCountsDroppedRunsForPrograms() {
+        GraphHandle<Void> job = schedule(HOURLY.withOverlap(Overlap.SKIP), 130);
+
+        akkord.advance(Duration.ofMinutes(190));
+
+        assertThat(status(job).attribute(Schedule.DROPPED_RUNS)).contains(2L);
+    }
+
+    /** A test session has no way to set its clock back, so this writes the field. */
+    @Test
+    void aPassivatedScheduleGoesOnAfterTheClockWasSetBack() throws ReflectiveOperationException {
+        schedule(HOURLY, 0);
+        akkord.advance(Duration.ofMinutes(30));
+        InlineCluster cluster =
+                (InlineCluster) field(TestSession.class, "cluster").get(akkord);
+        Object clock = field(cluster.loop().getClass(), "clock").get(cluster.loop());
+
+        field(clock.getClass(), "wallMillis").setLong(clock, hour(-1000).toEpochMilli());
+        cluster.crashCoordinator();
+        cluster.restart();
+        akkord.advance(Duration.ofMinutes(61));
+
+        assertThat(lines()).isEqualTo("+-999 --999");
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.akkord.core.attribute;
 
 import io.akkord.api.Attributes.Key;
+import java.time.Instant;
 
 /** Lists the attributes of submissions, statuses and refusals that are not public. */
 public final class AttributeKeys {
@@ -26,6 +27,9 @@ public final class AttributeKeys {
 
     /** A request was refused because of the surroundings, such as a full disk, so the same request may succeed later. */
     public static final Key<Boolean> TEMPORARY = flag("temporary");
+
+    /** The time of a passivated schedule before its next one. If this is in the future, the clock has been set back. */
+    public static final Key<Instant> PREVIOUS_DUE = new Key<>("previous-due", Instant::parse);
 
     private AttributeKeys() {}
 

@@ -1,6 +1,8 @@
 package io.akkord.core.catalogue;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.await.ScheduleState;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.time.Timers;
@@ -73,11 +75,19 @@ final class GraphWaker {
     private void lookedUp(List<String> graphs, List<RestingGraph> entries) {
         graphs.forEach(this::cancelAlarm);
         wakeUps.lookedUp(entries.stream()
-                .filter(entry -> !entry.status().state().isFinal())
+                .filter(entry -> !entry.status().state().isFinal() && !mayBeAhead(entry))
                 .collect(Collectors.toMap(entry -> entry.status().id().value(), RestingGraph::wakeMillis)));
         graphs.forEach(this::setAlarm);
         wakeUps.takeQueued().forEach(this::wake);
         lookUp();
+    }
+
+    /** The alarm of a schedule that followed a clock which was ahead would ring too late, so the schedule is asked. */
+    private boolean mayBeAhead(RestingGraph entry) {
+        return entry.status()
+                .attribute(AttributeKeys.PREVIOUS_DUE)
+                .filter(due -> due.toEpochMilli() > timers.wallMillis() + ScheduleState.SETBACK_MILLIS)
+                .isPresent();
     }
 
     private void wake(String graph) {

@@ -65,7 +65,8 @@ final class Dormancy {
 
     private boolean wantsGraph(GraphCommand command) {
         if (command instanceof GraphCommand.WakeGraph) {
-            return scheduler.passivation().wakeMillis().orElse(0L) <= graph.wallMillis();
+            return scheduler.passivation().wakeMillis().orElse(0L) <= graph.wallMillis()
+                    || graph.state().schedule().isAheadOf(graph.wallMillis());
         }
         return !(command instanceof GraphCommand.Local
                 || command instanceof GraphCommand.GetStatus

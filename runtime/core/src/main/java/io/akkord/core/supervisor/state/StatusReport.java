@@ -4,6 +4,9 @@ import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
+import io.akkord.api.Schedule;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.await.ScheduleState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +35,7 @@ public final class StatusReport {
                 state.isBegun() || state.isEnded() ? state.epoch() : 0,
                 liveWorkers,
                 message,
-                attributes(state));
+                withSchedule(attributes(state), state));
     }
 
     private static Attributes attributes(GraphView state) {
@@ -42,6 +45,15 @@ public final class StatusReport {
         return RetryReport.longest(state)
                 .map(task -> Attributes.NONE.with(GraphStatus.RETRYING_SINCE, toSecond(task.sinceMillis())))
                 .orElse(Attributes.NONE);
+    }
+
+    private static Attributes withSchedule(Attributes others, GraphView state) {
+        ScheduleState schedule = state.schedule();
+        Attributes all =
+                schedule.droppedRuns() == 0 ? others : others.with(Schedule.DROPPED_RUNS, schedule.droppedRuns());
+        return schedule.isSet() && state.passivation().isPresent()
+                ? all.with(AttributeKeys.PREVIOUS_DUE, toSecond(schedule.times().before(schedule.nextMillis())))
+                : all;
     }
 
     static Instant toSecond(long millis) {
