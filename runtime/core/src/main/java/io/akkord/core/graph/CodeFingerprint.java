@@ -5,22 +5,38 @@ import io.akkord.api.internal.ClusterFeature;
 /**
  * The layout of an operation's fingerprint since {@link ClusterFeature#CODE_FINGERPRINTS}: a tag, a hash of the operation's own
  * instructions, and a hash of all that these reach in its class. An older fingerprint is a hash of the whole class file.
+ *
+ * <p>The tag says how the instructions were hashed. Since {@link ClusterFeature#LAMBDA_SUCCESSORS} fingerprints are portable,
+ * which means that they leave out the choices of the compiler. A portable fingerprint never equals an exact one.
  */
 public final class CodeFingerprint {
 
-    private static final long TAG = 0xC3;
+    private static final long EXACT = 0xC3;
+    private static final long PORTABLE = 0xC4;
     private static final int BITS = 28;
     private static final long MASK = (1L << BITS) - 1;
 
     private CodeFingerprint() {}
 
     public static long of(long own, long reached) {
-        return (TAG << (2 * BITS)) | ((own & MASK) << BITS) | (reached & MASK);
+        return tagged(EXACT, own, reached);
     }
 
-    /** Whether a fingerprint has this layout. That of one class file in 256 seems to have it too. */
+    public static long portable(long own, long reached) {
+        return tagged(PORTABLE, own, reached);
+    }
+
+    private static long tagged(long tag, long own, long reached) {
+        return (tag << (2 * BITS)) | ((own & MASK) << BITS) | (reached & MASK);
+    }
+
+    /** Whether a fingerprint has this layout. That of one class file in 128 seems to have it too. */
     public static boolean is(long fingerprint) {
-        return (fingerprint >>> (2 * BITS)) == TAG;
+        return (fingerprint >>> (2 * BITS)) == EXACT || isPortable(fingerprint);
+    }
+
+    public static boolean isPortable(long fingerprint) {
+        return (fingerprint >>> (2 * BITS)) == PORTABLE;
     }
 
     /** The part that identifies a lambda, whatever its generated name is. */

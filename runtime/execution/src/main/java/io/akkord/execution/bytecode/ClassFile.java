@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,8 +27,23 @@ public final class ClassFile {
         CALL
     }
 
-    /** @param handlers its exception table: start, end, handler and the constant of the caught class, for each entry */
-    record Method(String name, String descriptor, byte[] code, int[] handlers) {}
+    /**
+     * A method that has code.
+     *
+     * @param handlers its exception table: start, end, handler and the constant of the caught class, for each entry
+     * @param line its first source line, or 0 if the file has no line numbers
+     */
+    record Method(int flags, String name, String descriptor, int locals, byte[] code, int[] handlers, int line) {}
+
+    /** A field or a method, with the internal name of its class. */
+    record Member(String owner, String name, String descriptor) {
+        boolean is(String otherOwner, String otherName) {
+            return owner.equals(otherOwner) && name.equals(otherName);
+        }
+    }
+
+    /** What an {@code invokedynamic} refers to. The arguments are constants of the pool. */
+    record CallSite(Member bootstrap, int[] arguments, String name, String descriptor) {}
 
     /** An entry of the constant pool that refers to others. */
     private record Link(int tag, int first, int second) {}
@@ -50,6 +66,8 @@ public final class ClassFile {
     private static final int DYNAMIC = 17;
     private static final int CALL_SITE = 18;
 
+    private static final int ENUM_FLAG = 0x4000;
+
     private final byte[] bytes;
     private final Object[] pool;
     private final List<Method> methods = new ArrayList<>();
@@ -57,7 +75,9 @@ public final class ClassFile {
     /** Of each bootstrap method its own constant, and then those of its arguments. */
     private final List<int[]> bootstraps = new ArrayList<>();
 
+    private final List<String> enumConstants = new ArrayList<>();
     private final String ownName;
+    private String sourceFile = "";
 
     ClassFile(byte[] bytes) throws IOException {
         this.bytes = bytes;
@@ -73,7 +93,7 @@ public final class ClassFile {
         in.skipNBytes(2L * in.readUnsignedShort()); // interfaces
         readMembers(in);
         readMembers(in);
-        readAttributes(in, "", "");
+        readAttributes(in, 0, "", "");
     }
 
     public static ClassFile of(ClassLoader loader, String name) throws IOException {
@@ -119,6 +139,43 @@ public final class ClassFile {
         return methods;
     }
 
+    String ownName() {
+        return ownName;
+    }
+
+    /** The name of the source file; empty if the compiler has left it out. */
+    String sourceFile() {
+        return sourceFile;
+    }
+
+    /** The constants of an enum in the order of their ordinals. */
+    List<String> enumConstants() {
+        return enumConstants;
+    }
+
+    Member member(int constant) {
+        Link member = (Link) pool[constant];
+        return new Member(nameOf(member.first()), nameOf(member.second()), descriptorOf(member.second()));
+    }
+
+    CallSite callSite(int constant) {
+        Link site = (Link) pool[constant];
+        int[] bootstrap = bootstraps.get(site.first());
+        return new CallSite(
+                member(((Link) pool[bootstrap[0]]).second()),
+                Arrays.copyOfRange(bootstrap, 1, bootstrap.length),
+                nameOf(site.second()),
+                descriptorOf(site.second()));
+    }
+
+    /** A string, or the bits of a number as an {@code Integer} or a {@code Long}; empty for any other constant. */
+    Optional<Object> literal(int constant) {
+        if (pool[constant] instanceof Link link) {
+            return link.tag() == STRING ? Optional.of(pool[link.first()]) : Optional.empty();
+        }
+        return Optional.of(pool[constant]);
+    }
+
     /** Is told of the members of this class that a constant refers to. */
     interface OwnMembers {
 
@@ -135,7 +192,7 @@ public final class ClassFile {
         }
         return link.tag() + "("
                 + switch (link.tag()) {
-                    case FIELD, METHOD, INTERFACE_METHOD -> memberText(link, own);
+                    case FIELD, METHOD, INTERFACE_METHOD -> text(member(constant), own);
                     case HANDLE -> link.first() + text(link.second(), own);
                     case NAME_AND_TYPE -> text(link.first(), own) + text(link.second(), own);
                     case DYNAMIC, CALL_SITE -> IntStream.of(bootstraps.get(link.first()))
@@ -146,16 +203,14 @@ public final class ClassFile {
                 } + ")";
     }
 
-    private String memberText(Link member, OwnMembers own) {
-        String owner = nameOf(member.first());
-        String name = nameOf(member.second());
-        String descriptor = (String) pool[((Link) pool[member.second()]).second()];
-        if (owner.equals(ownName) && member.tag() == FIELD) {
+    String text(Member member, OwnMembers own) {
+        String name = member.name();
+        if (member.owner().equals(ownName) && member.descriptor().startsWith("(")) {
+            name = own.method(name, member.descriptor());
+        } else if (member.owner().equals(ownName)) {
             own.field();
-        } else if (owner.equals(ownName)) {
-            name = own.method(name, descriptor);
         }
-        return owner + "." + name + descriptor;
+        return member.owner() + "." + name + member.descriptor();
     }
 
     private void addUse(int constant, boolean writes, List<Use> uses) {
@@ -176,7 +231,11 @@ public final class ClassFile {
         return new Use(kind, nameOf(member.first()).replace('/', '.'), nameOf(member.second()));
     }
 
-    private String nameOf(int constant) {
+    private String descriptorOf(int nameAndType) {
+        return (String) pool[((Link) pool[nameAndType]).second()];
+    }
+
+    String nameOf(int constant) {
         return (String) pool[((Link) pool[constant]).first()];
     }
 
@@ -197,22 +256,28 @@ public final class ClassFile {
 
     private void readMembers(DataInputStream in) throws IOException {
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            in.skipNBytes(2); // flags
+            int flags = in.readUnsignedShort();
             String name = (String) pool[in.readUnsignedShort()];
-            readAttributes(in, name, (String) pool[in.readUnsignedShort()]);
+            if ((flags & ENUM_FLAG) != 0) {
+                enumConstants.add(name);
+            }
+            readAttributes(in, flags, name, (String) pool[in.readUnsignedShort()]);
         }
     }
 
-    private void readAttributes(DataInputStream in, String member, String descriptor) throws IOException {
+    private void readAttributes(DataInputStream in, int flags, String member, String descriptor) throws IOException {
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             Object name = pool[in.readUnsignedShort()];
             ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
             if (name.equals("Code")) {
-                byte[] code = new byte[content.position(4).getInt()];
+                int locals = content.position(2).getChar();
+                byte[] code = new byte[content.getInt()];
                 content.get(code);
                 int[] handlers = new int[4 * content.getChar()];
                 Arrays.setAll(handlers, i -> content.getChar());
-                methods.add(new Method(member, descriptor, code, handlers));
+                methods.add(new Method(flags, member, descriptor, locals, code, handlers, firstLine(content)));
+            } else if (name.equals("SourceFile")) {
+                sourceFile = (String) pool[content.getChar()];
             } else if (name.equals("BootstrapMethods")) {
                 for (int sites = content.getChar(); sites > 0; sites--) {
                     int method = content.getChar();
@@ -222,5 +287,17 @@ public final class ClassFile {
                 }
             }
         }
+    }
+
+    private int firstLine(ByteBuffer attributes) {
+        for (int left = attributes.getChar(); left > 0; left--) {
+            Object name = pool[attributes.getChar()];
+            int end = attributes.getInt() + attributes.position();
+            if (name.equals("LineNumberTable") && attributes.getChar() > 0) {
+                return attributes.getChar(attributes.position() + 2);
+            }
+            attributes.position(end);
+        }
+        return 0;
     }
 }

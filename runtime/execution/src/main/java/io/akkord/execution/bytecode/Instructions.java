@@ -53,15 +53,25 @@ final class Instructions {
         }
     }
 
+    /** The offset of each instruction. */
+    static int[] starts(ByteBuffer code) {
+        return IntStream.iterate(0, at -> at < code.limit(), at -> next(code, at))
+                .toArray();
+    }
+
+    /** Turns an offset into the number of its instruction. */
+    static IntUnaryOperator places(ByteBuffer code, int[] starts) {
+        return at -> at == code.limit() ? starts.length : Arrays.binarySearch(starts, at);
+    }
+
     /**
      * A method as text that stays the same when other parts of its class change. These move its constants, and thereby the
      * lengths of its instructions, so constants are spelled out and jumps count instructions.
      */
     static String text(ClassFile.Method method, IntFunction<String> constants) {
         ByteBuffer code = ByteBuffer.wrap(method.code());
-        int[] starts = IntStream.iterate(0, at -> at < code.limit(), at -> next(code, at))
-                .toArray();
-        IntUnaryOperator places = at -> at == code.limit() ? starts.length : Arrays.binarySearch(starts, at);
+        int[] starts = starts(code);
+        IntUnaryOperator places = places(code, starts);
         StringBuilder text = new StringBuilder(method.descriptor());
         for (int at : starts) {
             text.append('\n').append(text(code, at, constants, places));

@@ -2,8 +2,10 @@ package io.akkord.execution.bytecode;
 
 import io.akkord.core.packed.Sha256;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,13 +13,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Hashes of the methods of one class. They do not depend on line numbers, on the constant pool, on unrelated methods, or on the
- * names that the compiler has given to lambdas: a lambda counts as a part of the method that contains it.
+ * names that the compiler has given to lambdas: a lambda counts as a part of the method that contains it. Journals hold these
+ * hashes, so those of a given class file must never change.
  */
 public final class MethodHashes {
 
@@ -28,14 +32,49 @@ public final class MethodHashes {
 
     private final ClassFile file;
     private final Predicate<String> isLambda;
+    private final Form form;
     private final Map<String, ClassFile.Method> methods = new TreeMap<>();
     private final Map<String, Hashed> hashed = new HashMap<>();
 
-    /** @param isLambda whether a method's name was made by the compiler */
-    public MethodHashes(byte[] classFile, Predicate<String> isLambda) throws IOException {
-        this.file = new ClassFile(classFile);
+    /** Turns a method into the text that is hashed. */
+    private interface Form {
+        String text(ClassFile.Method method, ClassFile.OwnMembers own);
+    }
+
+    /**
+     * A lambda of the class.
+     *
+     * @param source its file and first line, or its generated name if the class was compiled without line numbers
+     */
+    public record Lambda(String name, boolean isStatic, String source) {}
+
+    private MethodHashes(ClassFile file, Predicate<String> isLambda, Form form) {
+        this.file = file;
         this.isLambda = isLambda;
+        this.form = form;
         file.methods().forEach(method -> methods.put(method.name() + method.descriptor(), method));
+    }
+
+    /**
+     * Hashes the instructions exactly as the compiler has chosen them.
+     *
+     * @param isLambda whether a method's name was made by the compiler
+     */
+    public static MethodHashes exact(byte[] classFile, Predicate<String> isLambda) throws IOException {
+        ClassFile file = new ClassFile(classFile);
+        return new MethodHashes(
+                file, isLambda, (method, own) -> Instructions.text(method, constant -> file.text(constant, own)));
+    }
+
+    /**
+     * Hashes the {@linkplain NormalForm normal form} of the methods, on which compilers mostly agree.
+     *
+     * @param classFiles gives the other class files of the same source file by their internal names, or no bytes
+     */
+    public static MethodHashes portable(
+            byte[] classFile, Predicate<String> isLambda, Function<String, byte[]> classFiles) throws IOException {
+        ClassFile file = new ClassFile(classFile);
+        return new MethodHashes(file, isLambda, new NormalForm(file, classFiles)::text);
     }
 
     /** Of a method's own instructions; 0 if it has none here. */
@@ -64,12 +103,18 @@ public final class MethodHashes {
                 .map(Map.Entry::getKey));
     }
 
-    /** The names of the lambdas that have this descriptor. */
-    public Stream<String> lambdas(String descriptor) {
+    /** The lambdas that have this descriptor, in the order of their source lines. */
+    public Stream<Lambda> lambdas(String descriptor) {
         return methods.values().stream()
                 .filter(method ->
                         isLambda.test(method.name()) && method.descriptor().equals(descriptor))
-                .map(ClassFile.Method::name);
+                .sorted(Comparator.comparingInt(ClassFile.Method::line))
+                .map(method -> new Lambda(
+                        method.name(),
+                        Modifier.isStatic(method.flags()),
+                        method.line() == 0 || file.sourceFile().isEmpty()
+                                ? method.name()
+                                : file.sourceFile() + ":" + method.line()));
     }
 
     private long hashOf(Stream<String> some) {
@@ -87,7 +132,7 @@ public final class MethodHashes {
         ClassFile.Method body = methods.get(method);
         if (body != null) {
             Calls calls = new Calls();
-            found = new Hashed(hash(Instructions.text(body, constant -> file.text(constant, calls))), calls.named);
+            found = new Hashed(hash(form.text(body, calls)), calls.named);
             hashed.put(method, found);
         }
         return found;

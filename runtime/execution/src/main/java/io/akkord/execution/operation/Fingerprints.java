@@ -1,6 +1,8 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.Sha256;
 import io.akkord.execution.bytecode.ClassFile;
@@ -9,10 +11,12 @@ import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Fingerprints tell whether code has changed since a graph was submitted. That of a class file is the first eight bytes of its
@@ -27,20 +31,41 @@ final class Fingerprints {
     /** Of an operation that has captured instances and has no code of the user's. */
     static final long OF_NO_CODE = 2;
 
+    /** How the instructions of a {@link CodeFingerprint} are hashed. */
+    enum Form {
+        EXACT,
+        PORTABLE;
+
+        static Form of(OperationSpec spec) {
+            return CodeFingerprint.isPortable(spec.fingerprint()) ? PORTABLE : EXACT;
+        }
+
+        /** The form that is written at a cluster version. */
+        static Form in(int version) {
+            return ClusterFeature.LAMBDA_SUCCESSORS.isIn(version) ? PORTABLE : EXACT;
+        }
+
+        long fingerprint(long own, long reached) {
+            return this == EXACT ? CodeFingerprint.of(own, reached) : CodeFingerprint.portable(own, reached);
+        }
+    }
+
     private static final ClassValue<Fingerprints> KNOWN = new ClassValue<>() {
         @Override
         protected Fingerprints computeValue(Class<?> type) {
-            return new Fingerprints(classFile(type));
+            return new Fingerprints(type);
         }
     };
 
+    private final Class<?> type;
     private final byte[] file;
     private final long ofFile;
     private final Map<String, Long> ofMethods = new HashMap<>();
-    private @Nullable MethodHashes methods;
+    private final Map<Form, MethodHashes> methods = new EnumMap<>(Form.class);
 
-    private Fingerprints(byte[] file) {
-        this.file = file;
+    private Fingerprints(Class<?> type) {
+        this.type = type;
+        this.file = classFile(type);
         long hash = Sha256.prefix(file);
         this.ofFile = file.length == 0 ? NONE : hash == NONE ? 1 : hash;
     }
@@ -53,7 +78,12 @@ final class Fingerprints {
                 || StableNames.isOfLibrary(type)) {
             return new byte[0];
         }
-        try (InputStream file = type.getResourceAsStream("/" + ClassFile.fileOf(type.getName()))) {
+        return read(type, type.getName());
+    }
+
+    /** The file of a class that the given one sees; empty if there is none. */
+    private static byte[] read(Class<?> type, String name) {
+        try (InputStream file = type.getResourceAsStream("/" + ClassFile.fileOf(name))) {
             return file == null ? new byte[0] : file.readAllBytes();
         } catch (IOException e) {
             return new byte[0];
@@ -71,17 +101,17 @@ final class Fingerprints {
     }
 
     /** Of the code that an operation names in its class. */
-    static long ofCode(Class<?> type, OperationSpec spec) {
-        return KNOWN.get(type).ofCode(spec.methodName(), descriptor(type, spec));
+    static long ofCode(Class<?> type, OperationSpec spec, Form form) {
+        return KNOWN.get(type).ofCode(spec.methodName(), descriptor(type, spec), form);
     }
 
     private static String descriptor(Class<?> type, OperationSpec spec) {
         return new StableNames(type.getClassLoader()).presentIn(spec.signature());
     }
 
-    /** What the operation's fingerprint would be with this class: of its file or of its code, as the operation has it. */
+    /** What the operation's fingerprint would be with this class, in the form that the operation has. */
     static long present(Class<?> type, OperationSpec spec) {
-        return isOfFile(type, spec) ? of(type) : ofCode(type, renamed(type, spec));
+        return isOfFile(type, spec) ? of(type) : ofCode(type, renamed(type, spec), Form.of(spec));
     }
 
     private static boolean isOfFile(Class<?> type, OperationSpec spec) {
@@ -90,42 +120,74 @@ final class Fingerprints {
 
     /** A lambda under the name of the one in this class that has its instructions, if there is one. */
     static OperationSpec renamed(Class<?> type, OperationSpec spec) {
-        if (!spec.lambda()
-                || isOfFile(type, spec)
-                || CodeFingerprint.haveSameInstructions(spec.fingerprint(), ofCode(type, spec))) {
+        if (!spec.lambda() || isOfFile(type, spec) || hasInstructions(type, spec)) {
             return spec;
         }
-        return KNOWN.get(type)
-                .lambdaWith(spec.fingerprint(), descriptor(type, spec))
-                .map(spec::withMethodName)
+        return lambdasLike(type, spec)
+                .map(lambda -> spec.withMethodName(lambda.name()))
+                .filter(other -> hasInstructions(type, other))
+                .findFirst()
                 .orElse(spec);
     }
 
-    private synchronized Optional<String> lambdaWith(long fingerprint, String descriptor) {
-        return methods().stream()
+    private static boolean hasInstructions(Class<?> type, OperationSpec spec) {
+        return CodeFingerprint.haveSameInstructions(spec.fingerprint(), ofCode(type, spec, Form.of(spec)));
+    }
+
+    /** Whether this class has the operation's lambda, although methods that the lambda calls may have changed. */
+    private static boolean hasLambda(Class<?> type, OperationSpec spec) {
+        return isOfFile(type, spec) ? of(type) == spec.fingerprint() : hasInstructions(type, renamed(type, spec));
+    }
+
+    /** The portable fingerprint of a lambda that was stored in any form, or the stored one if this class lacks the lambda. */
+    static long portable(Class<?> type, OperationSpec spec) {
+        return hasLambda(type, spec) ? ofCode(type, renamed(type, spec), Form.PORTABLE) : spec.fingerprint();
+    }
+
+    /** The lambdas that could take the place of one which this class lacks. */
+    static List<LambdaCandidate> candidates(Class<?> type, OperationSpec spec) {
+        return hasLambda(type, spec)
+                ? List.of()
+                : lambdasLike(type, spec)
+                        .map(lambda -> new LambdaCandidate(
+                                lambda.source(), ofCode(type, spec.withMethodName(lambda.name()), Form.PORTABLE)))
+                        .toList();
+    }
+
+    /** Those that can be called with what the operation has captured. */
+    private static Stream<MethodHashes.Lambda> lambdasLike(Class<?> type, OperationSpec spec) {
+        return KNOWN.get(type).lambdas(descriptor(type, spec)).stream()
+                .filter(lambda -> lambda.isStatic() != ReceiverCheck.isInstanceMethod(spec.methodKind()));
+    }
+
+    private synchronized List<MethodHashes.Lambda> lambdas(String descriptor) {
+        return methods(Form.PORTABLE).stream()
                 .flatMap(all -> all.lambdas(descriptor))
-                .filter(name -> CodeFingerprint.haveSameInstructions(fingerprint, ofCode(name, descriptor)))
-                .findFirst();
+                .toList();
     }
 
     /** @param method empty for an object that is a function */
-    private synchronized long ofCode(String method, String descriptor) {
-        return ofMethods.computeIfAbsent(method + descriptor, isNew -> methods()
+    private synchronized long ofCode(String method, String descriptor, Form form) {
+        return ofMethods.computeIfAbsent(form.ordinal() + method + descriptor, isNew -> methods(form)
                 .map(all -> method.isEmpty()
-                        ? CodeFingerprint.of(all.all(), 0)
-                        : CodeFingerprint.of(all.own(method, descriptor), all.reached(method, descriptor)))
+                        ? form.fingerprint(all.all(), 0)
+                        : form.fingerprint(all.own(method, descriptor), all.reached(method, descriptor)))
                 .orElse(ofFile));
     }
 
     /** Empty if there is no file, or it has constants of a kind that is not known. */
-    private Optional<MethodHashes> methods() {
-        if (methods == null && ofFile != NONE) {
+    private Optional<MethodHashes> methods(Form form) {
+        if (!methods.containsKey(form) && ofFile != NONE) {
             try {
-                methods = new MethodHashes(file, Fingerprints::isLambda);
+                methods.put(
+                        form,
+                        form == Form.EXACT
+                                ? MethodHashes.exact(file, Fingerprints::isLambda)
+                                : MethodHashes.portable(file, Fingerprints::isLambda, name -> read(type, name)));
             } catch (IOException unknown) {
                 return Optional.empty();
             }
         }
-        return Optional.ofNullable(methods);
+        return Optional.ofNullable(methods.get(form));
     }
 }

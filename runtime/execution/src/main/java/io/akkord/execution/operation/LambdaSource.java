@@ -32,7 +32,7 @@ final class LambdaSource {
     /** Finished specifications, if the class captures nothing and so always has the same; by the way they are called. */
     private final Map<OperationSpec.Kind, OperationSpec> known = new ConcurrentHashMap<>();
 
-    private volatile long codeFingerprint = Fingerprints.NONE;
+    private final Map<Fingerprints.Form, Long> codeFingerprints = new ConcurrentHashMap<>();
 
     private LambdaSource(Class<?> type) {
         this.names = new StableNames(type.getClassLoader());
@@ -78,12 +78,12 @@ final class LambdaSource {
         return known.get(kind);
     }
 
-    /** The fingerprint of the code behind the class, which is computed once. */
-    long codeFingerprint(LongSupplier compute) {
-        long found = codeFingerprint;
-        if (found == Fingerprints.NONE) {
+    /** The fingerprint of the code behind the class, which is computed once for each form. */
+    long codeFingerprint(Fingerprints.Form form, LongSupplier compute) {
+        Long found = codeFingerprints.get(form);
+        if (found == null) {
             found = compute.getAsLong();
-            codeFingerprint = found;
+            codeFingerprints.put(form, found);
         }
         return found;
     }

@@ -110,8 +110,9 @@ public final class OperationEncoder implements ValueEncoder {
                 || !writesCodeFingerprints()) {
             return spec;
         }
-        return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
-                .map(type -> Fingerprints.ofCode(type, spec))
+        Fingerprints.Form form = Fingerprints.Form.in(clusterVersion());
+        return spec.withFingerprint(source.codeFingerprint(form, () -> classOf(operation, spec.className())
+                .map(type -> Fingerprints.ofCode(type, spec, form))
                 .orElse(spec.fingerprint())));
     }
 

@@ -2,12 +2,14 @@ package io.akkord.execution.operation;
 
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.MethodHandle;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,12 +170,23 @@ public final class OperationResolver {
         }
         long code = spec.fingerprint();
         try {
-            Class<?> type = methods.classOf(spec);
-            code = Fingerprints.of(type) == code ? Fingerprints.ofCode(type, spec) : code;
+            code = Fingerprints.portable(methods.classOf(spec), spec);
         } catch (NotAllowedException | OperationMissingException gone) {
             log.debug("the class of a stored lambda is not there", gone);
         }
         return CodeFingerprint.is(code) ? "lambda " + CodeFingerprint.identity(code) : spec.methodName() + " " + code;
+    }
+
+    /** The lambdas of this node that could succeed the operation. There are none unless it is a lambda that is no longer found. */
+    public List<LambdaCandidate> candidates(OperationSpec spec) {
+        if (!spec.lambda() || spec.fingerprint() == Fingerprints.NONE) {
+            return List.of();
+        }
+        try {
+            return Fingerprints.candidates(methods.classOf(spec), spec);
+        } catch (NotAllowedException | OperationMissingException gone) {
+            return List.of();
+        }
     }
 
     private static String difference(OperationSpec spec, long present) {

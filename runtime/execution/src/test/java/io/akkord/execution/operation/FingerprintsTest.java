@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two builds of a class, as before and after a deploy. */
 class FingerprintsTest {
@@ -151,5 +154,35 @@ class FingerprintsTest {
         assertThatThrownBy(() -> after.resolver().resolve(stored)).isInstanceOf(OperationMissingException.class);
         assertThat(after.resolver().stableName(stored))
                 .isNotEqualTo(after.resolver().stableName(after.spec("lambda")));
+    }
+
+    @Test
+    void anExactFingerprintOfVersionThreeIsStillRecognizedAndNamesTheSameLambda() throws Throwable {
+        Build before = build(Map.of());
+        Build after = withUnrelatedEdits();
+        OperationSpec stored = before.spec("lambda", 3);
+
+        assertThat(CodeFingerprint.isPortable(stored.fingerprint())).isFalse();
+        assertThat(CodeFingerprint.isPortable(before.spec("lambda", 4).fingerprint()))
+                .isTrue();
+        assertThat(after.resolver().verify(stored)).isEmpty();
+        assertThat(after.resolver().candidates(stored)).isEmpty();
+        assertThat(after.resolver().resolve(stored).invoke(new Object[] {10})).isEqualTo(100_021);
+        assertThat(after.resolver().stableName(stored))
+                .isEqualTo(after.resolver().stableName(after.spec("lambda")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ClusterVersion.OLDEST, 3, 4})
+    void anEditedLambdaOfAnyVersionHasCandidatesAndTheChosenOneRuns(int version) throws Throwable {
+        OperationSpec stored = build(Map.of()).spec("lambda", version);
+        Build after = build(Map.of(1, "if (Boolean.getBoolean(\"never\")) return amount -> \"another\";", 2, "5"));
+
+        List<LambdaCandidate> candidates = after.resolver().candidates(stored);
+
+        assertThat(candidates).extracting(LambdaCandidate::source).containsExactly("Shop.java:5", "Shop.java:8");
+        OperationSpec accepted = stored.withFingerprint(candidates.get(1).fingerprint());
+        assertThat(after.resolver().verify(accepted)).isEmpty();
+        assertThat(after.resolver().resolve(accepted).invoke(new Object[] {10})).isEqualTo(26);
     }
 }
