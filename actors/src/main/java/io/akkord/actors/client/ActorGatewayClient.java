@@ -47,6 +47,11 @@ final class ActorGatewayClient extends GatewayClient {
         return GatewayChannel.client(this);
     }
 
+    @Override
+    public boolean hasOwnCoordinator() {
+        return !isClosed() && gateways.isOwnAndRunning();
+    }
+
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
         gateways = new ActorGateways(system, others, this::refuse);
         system.getWhenTerminated().thenRun(this::askAgain);

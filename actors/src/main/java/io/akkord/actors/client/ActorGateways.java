@@ -64,6 +64,21 @@ final class ActorGateways implements Gateways {
         return given.stream().allMatch(Address::hasGlobalScope) ? given : Members.coordinators(system);
     }
 
+    /**
+     * Whether they lead to the only coordinator, which this program runs for itself. A server's own session does not count,
+     * because it asks for other programs, which must get an answer in time.
+     */
+    boolean isOwnAndRunning() {
+        return ClusterVersions.get(system).isCoordinator()
+                && !system.whenTerminated().isCompleted()
+                && all.stream().allMatch(ref -> ref.path().address().hasLocalScope())
+                && (isAlone() || (isInProgram() && coordinators().size() == 1));
+    }
+
+    private boolean isInProgram() {
+        return system.settings().config().getStringList("akka.cluster.roles").contains("client");
+    }
+
     /** The same nodes by way of their guards, which a node's own session does not pass. */
     List<ActorRef<GatewayCommand>> guarded() {
         if (Addresses.isAlone(system)) {

@@ -49,7 +49,7 @@ final class AdminChannel implements OperatorChannel {
 
     @Override
     public <R extends AdminReply> R ask(Class<R> kind, Function<ActorRef<AdminReply>, AdminCommand> question) {
-        for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); ) {
+        for (long since = AwakeClock.nanoTime(); hasTime(since); ) {
             Optional<AdminReply> reply = endpoint().flatMap(found -> tryOnce(found, question));
             if (reply.isPresent()) {
                 return expect(kind, reply.get());
@@ -58,6 +58,10 @@ final class AdminChannel implements OperatorChannel {
             pause();
         }
         throw gateway.unavailable(PATIENCE);
+    }
+
+    private boolean hasTime(long since) {
+        return gateway.hasOwnCoordinator() || (!AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed());
     }
 
     private void pause() {

@@ -247,10 +247,15 @@ public final class LeaseClient {
             }
         }
         port.suspect(suspects);
-        if (!isOrphaned && now - lastAnswer > patience) {
+        if (!isOrphaned && now - lastAnswer > patience && !hasOwnCoordinator()) {
             port.warn("no coordinator has answered for " + DurationText.of(Duration.ofNanos(patience)));
             orphan();
         }
+    }
+
+    /** A coordinator on the worker's own node can only be busy, and a new actor system would interrupt it too. */
+    private boolean hasOwnCoordinator() {
+        return coordinators.containsKey(settings.worker().node());
     }
 
     /** A worker whose lease has ended may have been removed from the cluster, and then waiting does not help. */

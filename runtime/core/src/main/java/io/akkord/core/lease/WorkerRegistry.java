@@ -171,7 +171,7 @@ public final class WorkerRegistry {
 
     private void tick() {
         long now = timers.nanos();
-        List<WorkerInfo> lost = leases.tick(now, worker -> mayBeSlow(worker, now));
+        List<WorkerInfo> lost = leases.tick(now, worker -> isOwn(worker) || mayBeSlow(worker, now));
         lost.forEach(this::lost);
         publishIf(deaths.lookAgain() || !lost.isEmpty());
         scheduleTick();
@@ -183,6 +183,11 @@ public final class WorkerRegistry {
         isSleeping = nanos > TICK.toNanos();
         nextTick.cancel();
         nextTick = timers.after(isSleeping ? Duration.ofNanos(nanos) : TICK, this::tick);
+    }
+
+    /** The worker of the coordinator's own node ends only together with it, so its silence means that it is busy. */
+    private boolean isOwn(WorkerInfo worker) {
+        return worker.node().equals(settings.address());
     }
 
     private boolean mayBeSlow(WorkerInfo worker, long now) {

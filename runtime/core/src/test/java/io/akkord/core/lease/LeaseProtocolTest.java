@@ -95,6 +95,22 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
     }
 
     @Test
+    void aWorkerAndACoordinatorOfOneNodeNeverGiveEachOtherUp() {
+        client.removeCoordinator("c", 1);
+        registry = new WorkerRegistry(
+                new WorkerRegistry.Settings(WORKER.node(), 2, Duration.ofSeconds(3), 200), this, roster -> {});
+        client.addCoordinator(WORKER.node(), 2, this::send);
+        passMillis(500);
+        told.clear();
+
+        isCut = true;
+        passMillis(600_000);
+
+        assertThat(registrations()).containsExactly(200L);
+        assertThat(told).isEmpty();
+    }
+
+    @Test
     void aNewCoordinatorAcceptsOnlyAWorkerThatKnowsOfIt() {
         registry = registry(2);
         passMillis(1_000);

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Asks the gateways of a cluster, one after the other if one does not answer. Every question is idempotent, so asking
  * again is safe. It outlives its actor system: what was not answered is asked by the next one. Whoever waits is told when the
  * session is closed. Safe for use by several threads.
+ *
+ * <p>The silence of the session's {@linkplain #hasOwnCoordinator own coordinator} means that it is busy. Questions to it
+ * have no time limit, and are repeated more and more rarely, so that they do not add to its load.
  */
 public abstract class GatewayClient implements AutoCloseable {
 
@@ -38,6 +41,12 @@ public abstract class GatewayClient implements AutoCloseable {
 
     /** As {@link #TRY}, for answers that come when something has happened. */
     private static final Duration LONG_TRY = Duration.ofSeconds(10);
+
+    /** How long a repeated try stays open for the answer of the session's own coordinator. */
+    private static final Duration OPEN_TRY = Duration.ofMinutes(10);
+
+    /** How often the pause between tries to the session's own coordinator is doubled. */
+    private static final int MOST_DOUBLINGS = 3;
 
     private final KnownVersion version = new KnownVersion(this);
 
@@ -53,7 +62,7 @@ public abstract class GatewayClient implements AutoCloseable {
 
     /** Asks once, and fails with a {@link TimeoutException} if nobody answers. */
     private interface Attempt<T> {
-        CompletionStage<T> make(Gateways gateways, int way);
+        CompletionStage<T> make(Gateways gateways, int way, Duration tryTime);
     }
 
     /** One question until its answer. */
@@ -61,12 +70,17 @@ public abstract class GatewayClient implements AutoCloseable {
         final long order = asked.incrementAndGet();
         final Attempt<T> attempt;
         final Persistence persistence;
-        final long since = runtime.nanos();
+        final Duration tryTime;
+
+        /** When it was first asked, or last asked of a running coordinator of the session's own. */
+        volatile long since = runtime.nanos();
+
         final CompletableFuture<T> answer = new CompletableFuture<>();
         final AtomicInteger tries = new AtomicInteger();
 
-        Question(Attempt<T> attempt, Persistence persistence) {
+        Question(Attempt<T> attempt, Persistence persistence, Duration tryTime) {
             this.attempt = attempt;
+            this.tryTime = tryTime;
             this.persistence = persistence;
         }
 
@@ -77,7 +91,8 @@ public abstract class GatewayClient implements AutoCloseable {
 
         boolean hasTime() {
             return persistence == Persistence.ENDLESS
-                    || (persistence == Persistence.WITHIN_PATIENCE && !runtime.isOver(patience, since));
+                    || (persistence == Persistence.WITHIN_PATIENCE
+                            && (hasOwnCoordinator() || !runtime.isOver(patience, since)));
         }
     }
 
@@ -104,6 +119,11 @@ public abstract class GatewayClient implements AutoCloseable {
     protected abstract Gateways gateways();
 
     public abstract CoordinationClient newCoordinationClient();
+
+    /** Whether the only coordinator belongs to the session's own program, and is running. */
+    public boolean hasOwnCoordinator() {
+        return false;
+    }
 
     /** Repeats all open questions at once, because they are known to be lost. */
     public void askAgain() {
@@ -235,14 +255,14 @@ public abstract class GatewayClient implements AutoCloseable {
 
     /** Repeats a question that does not go through a gateway, while it fails with a {@link TimeoutException}. */
     <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> question) {
-        return start(new Question<T>((present, way) -> question.get(), Persistence.WITHIN_PATIENCE));
+        return start(new Question<T>((present, way, limit) -> question.get(), Persistence.WITHIN_PATIENCE, TRY));
     }
 
     private CompletionStage<ClientReply> toGateway(
             Function<Recipient<ClientReply>, GatewayCommand> text, Duration tryTime, Persistence persistence) {
         CommitBarrier.await();
-        return start(
-                new Question<>((present, way) -> present.ask(way, text.andThen(this::signed), tryTime), persistence));
+        return start(new Question<>(
+                (present, way, limit) -> present.ask(way, text.andThen(this::signed), limit), persistence, tryTime));
     }
 
     private <T> CompletionStage<T> start(Question<T> question) {
@@ -261,14 +281,23 @@ public abstract class GatewayClient implements AutoCloseable {
         Gateways present = gateways();
         int way = present.way();
         int number = question.tries.incrementAndGet();
+        boolean staysOpen = number > 1 && question.persistence == Persistence.WITHIN_PATIENCE && hasOwnCoordinator();
+        if (staysOpen) {
+            question.since = runtime.nanos();
+            // The question may still have been lost, for example by a supervisor that has restarted.
+            runtime.after(question.tryTime.multipliedBy(1L << Math.min(number - 2, MOST_DOUBLINGS)))
+                    .execute(() -> tryAfter(question, number));
+        }
         try {
-            question.attempt.make(present, way).whenComplete((reply, error) -> {
-                if (reply != null) {
-                    question.answer.complete(reply);
-                } else {
-                    unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
-                }
-            });
+            question.attempt
+                    .make(present, way, staysOpen ? OPEN_TRY : question.tryTime)
+                    .whenComplete((reply, error) -> {
+                        if (reply != null) {
+                            question.answer.complete(reply);
+                        } else {
+                            unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
+                        }
+                    });
         } catch (IllegalStateException e) {
             // The actor system has ended.
             unanswered(question, number, new TimeoutException(), () -> {});
@@ -284,11 +313,13 @@ public abstract class GatewayClient implements AutoCloseable {
             fail(question, silence(patience));
         } else if (question.isLast(number)) {
             avoid.run();
-            later(() -> {
-                if (question.isLast(number)) {
-                    tryOnce(question);
-                }
-            });
+            later(() -> tryAfter(question, number));
+        }
+    }
+
+    private void tryAfter(Question<?> question, int number) {
+        if (question.isLast(number)) {
+            tryOnce(question);
         }
     }
 
