@@ -48,4 +48,9 @@ public final class CodeFingerprint {
     public static boolean haveSameInstructions(long one, long other) {
         return is(one) && identity(one) == identity(other);
     }
+
+    /** Whether the operation is a lambda that a worker with this fingerprint for it does not have. */
+    public static boolean isLost(OperationSpec spec, long present) {
+        return spec.lambda() && !haveSameInstructions(spec.fingerprint(), present);
+    }
 }

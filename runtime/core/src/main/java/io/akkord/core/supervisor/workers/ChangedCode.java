@@ -1,7 +1,9 @@
 package io.akkord.core.supervisor.workers;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.ToSupervisor;
@@ -35,6 +37,7 @@ public final class ChangedCode {
     private final GraphView state;
     private final WorkerSessions sessions;
     private final Recorder recorder;
+    private final LostLambdas lambdas;
     /** Operations of tasks that wait because of it, as far as was tried since workers last came, went or spoke. */
     private final BitSet inTheWay = new BitSet();
 
@@ -48,6 +51,7 @@ public final class ChangedCode {
         this.state = state;
         this.sessions = sessions;
         this.recorder = recorder;
+        this.lambdas = new LostLambdas(state, recorder);
     }
 
     /** A worker has compared what was defined to it. */
@@ -59,6 +63,7 @@ public final class ChangedCode {
         session.changedCode
                 .subMap(report.first(), report.first() + report.count())
                 .clear();
+        lambdas.forget(session, report.first(), report.count());
         for (int i = 0; i < report.operations().length; i++) {
             int row = report.operations()[i];
             long present = report.fingerprints()[i];
@@ -69,6 +74,12 @@ public final class ChangedCode {
             }
         }
         refuse(session);
+    }
+
+    /** A worker lists the possible successors of a lambda that it has reported as changed. */
+    public void reported(WorkerSession session, int row, List<LambdaCandidate> candidates) {
+        lambdas.report(session, row, candidates);
+        sessions.changed();
     }
 
     private void refuse(WorkerSession session) {
@@ -114,7 +125,7 @@ public final class ChangedCode {
                         "waits because code has changed since it was submitted: "
                                 + String.join("; ", all.subList(0, Math.min(NAMED, all.size())))
                                 + (all.size() > NAMED ? "; and " + (all.size() - NAMED) + " more operations" : "")
-                                + refusal(changes())
+                                + refusal(changes(), Map.of())
                                         .map(reason -> ". The change cannot be accepted, because " + reason)
                                         .orElse(
                                                 ". Start a worker with the old jar, or accept the change with: akkord resume GRAPH --accept-changed"));
@@ -182,11 +193,23 @@ public final class ChangedCode {
 
     /** Takes what the workers have for the graph's code, of operations that still have to run; the refusal, if it cannot. */
     public Optional<String> accept(String by, long wallMillis) {
+        return accept(Map.of(), by, wallMillis);
+    }
+
+    /**
+     * As above, but lost lambdas get successors.
+     *
+     * @param successors the chosen candidates by the ids of lost lambdas, as the status names both
+     */
+    public Optional<String> accept(Map<String, String> successors, String by, long wallMillis) {
         Map<Integer, NavigableSet<Long>> wanted = changes();
         compares |= wanted.isEmpty();
-        Optional<String> refusal = refusal(wanted);
+        Optional<String> refusal = refusal(wanted, successors);
         if (refusal.isEmpty()) {
-            record(wanted, by, wallMillis);
+            Map<Integer, Long> accepted = new TreeMap<>();
+            wanted.forEach((row, present) ->
+                    accepted.put(row, lambdas.successor(row, successors).orElse(present.first())));
+            record(accepted, by, wallMillis);
         }
         return refusal;
     }
@@ -215,7 +238,7 @@ public final class ChangedCode {
                 .isEmpty();
     }
 
-    /** A graph that only waits has told no worker of its operations. */
+    /** A graph that only waits has told no worker of its operations, nor of the version from which it lists candidates. */
     private void defineAll(WorkerSession session) {
         int count = state.graph().operationCount();
         if (session.definedOperations < count) {
@@ -224,6 +247,10 @@ public final class ChangedCode {
                     .toList();
             recorder.send(session.worker, new ToWorker.DefineOperations(session.definedOperations, rows));
             session.definedOperations = count;
+        }
+        if (recorder.supports(ClusterFeature.LAMBDA_SUCCESSORS) && session.version < recorder.version()) {
+            session.version = recorder.version();
+            recorder.send(session.worker, new ToWorker.UseVersion(session.version, state.submittedMillis()));
         }
     }
 
@@ -235,32 +262,31 @@ public final class ChangedCode {
         return wanted;
     }
 
-    private Optional<String> refusal(Map<Integer, NavigableSet<Long>> changes) {
-        return changes.isEmpty()
-                ? Optional.of("no registered worker has changed code for an operation that the graph still has to run; "
-                        + "there is nothing to accept")
-                : changes.entrySet().stream()
-                        .flatMap(each -> refusal(state.graph().operationAt(each.getKey()), each.getValue()).stream())
-                        .findFirst();
+    /** Names several reasons, because one request must have the successors of all lost lambdas. */
+    private Optional<String> refusal(Map<Integer, NavigableSet<Long>> changes, Map<String, String> successors) {
+        if (changes.isEmpty()) {
+            return Optional.of(
+                    "no registered worker has changed code for an operation that the graph still has to run; "
+                            + "there is nothing to accept");
+        }
+        return changes.entrySet().stream()
+                .flatMap(each -> refusal(each.getKey(), each.getValue(), successors).stream())
+                .distinct()
+                .limit(NAMED)
+                .reduce((one, other) -> one + ". Also, " + other);
     }
 
-    private static Optional<String> refusal(OperationSpec spec, NavigableSet<Long> present) {
+    private Optional<String> refusal(int row, NavigableSet<Long> present, Map<String, String> successors) {
+        OperationSpec spec = state.graph().operationAt(row);
         if (present.size() > 1) {
             return Optional.of("the workers do not agree on the code of " + spec.displayName() + ": "
                     + present.stream().map(ChangedCode::hex).toList()
                     + "; give all of them the same jar, then accept it");
         }
-        if (spec.lambda() && !CodeFingerprint.haveSameInstructions(spec.fingerprint(), present.first())) {
-            return Optional.of("operation " + spec.displayName()
-                    + " is a lambda: its name is generated by the compiler and may now refer to a different"
-                    + " lambda. "
-                    + (CodeFingerprint.is(spec.fingerprint())
-                            ? "Put the previous lambda back into its class, where it may stay unused, or"
-                                    + " start a worker with the old jar"
-                            : "Start a worker with the old jar")
-                    + ", or submit the graph under a new id");
-        }
-        return Optional.empty();
+        return CodeFingerprint.isLost(spec, present.first())
+                        && lambdas.successor(row, successors).isEmpty()
+                ? Optional.of(lambdas.refusal(row, successors))
+                : Optional.empty();
     }
 
     private BitSet stillToRun() {
@@ -274,10 +300,10 @@ public final class ChangedCode {
     }
 
     /** Everybody hears of it, and compares anew: those with the old code are the ones that run none of it now. */
-    private void record(Map<Integer, NavigableSet<Long>> accepted, String by, long wallMillis) {
+    private void record(Map<Integer, Long> accepted, String by, long wallMillis) {
         recorder.record(new GraphEvent.CodeAccepted(
                 accepted.keySet().stream().mapToInt(row -> row).toArray(),
-                accepted.values().stream().mapToLong(NavigableSet::first).toArray(),
+                accepted.values().stream().mapToLong(fingerprint -> fingerprint).toArray(),
                 by,
                 wallMillis));
         List<OperationSpec> table = new ArrayList<>();

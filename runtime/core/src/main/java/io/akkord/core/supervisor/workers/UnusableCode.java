@@ -1,15 +1,19 @@
 package io.akkord.core.supervisor.workers;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Lets a task wait instead of fail if its worker cannot decode one of its values, or has lost its operation in a deploy. That worker gets
@@ -56,8 +60,19 @@ final class UnusableCode {
             session.refusedOperations.set(row);
             sessions.changed();
             recorder.instruct(new Instruction.Warn(reason));
+            if (state.hasReplacedCode()) {
+                compareAgain(session);
+            }
         }
         return true;
+    }
+
+    /** A worker cannot compare sent code before an attempt has fetched it, so only now can it report what the replacement has changed. */
+    private void compareAgain(WorkerSession session) {
+        List<OperationSpec> rows = IntStream.range(0, session.definedOperations)
+                .mapToObj(state.graph()::operationAt)
+                .toList();
+        recorder.send(session.worker, new ToWorker.DefineOperations(0, rows));
     }
 
     /** A new graph whose operation no worker has is a mistake of its client, which learns of it at once. */

@@ -2,6 +2,7 @@ package io.akkord.core.worker.state;
 
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.LongList;
+import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -18,6 +19,9 @@ public final class CodeCheck {
 
     private final BitSet changed = new BitSet();
 
+    /** Lambdas that are not found here, and whose candidates the supervisor has not been told. */
+    private final BitSet lostLambdas = new BitSet();
+
     /**
      * Compares rows of the operation table.
      *
@@ -28,12 +32,14 @@ public final class CodeCheck {
         int end = first + specs.size();
         boolean before = isAny(first, end);
         changed.clear(first, end);
+        lostLambdas.clear(first, end);
         IntList rows = new IntList();
         LongList fingerprints = new LongList();
         for (int i = 0; i < specs.size(); i++) {
             OperationSpec spec = specs.get(i);
             if (isOther(spec.fingerprint(), present[i])) {
                 changed.set(first + i);
+                lostLambdas.set(first + i, CodeFingerprint.isLost(spec, present[i]));
                 rows.add(first + i);
                 fingerprints.add(present[i]);
             } else if (Arrays.stream(spec.steps()).anyMatch(changed::get)) {
@@ -44,6 +50,13 @@ public final class CodeCheck {
                 ? Optional.of(
                         new ToSupervisor.OperationsChanged(first, specs.size(), rows.toArray(), fingerprints.toArray()))
                 : Optional.empty();
+    }
+
+    /** Returns the rows of lambdas that are not found here, once for each comparison. */
+    public int[] takeLostLambdas() {
+        int[] rows = lostLambdas.stream().toArray();
+        lostLambdas.clear();
+        return rows;
     }
 
     private boolean isAny(int first, int end) {
