@@ -78,6 +78,11 @@ final class GatewayChannel implements ArbiterChannel {
     }
 
     @Override
+    public boolean isOwn() {
+        return gateway.hasOwnCoordinator();
+    }
+
+    @Override
     public long nanoTime() {
         return SleeplessClock.nanoTime();
     }

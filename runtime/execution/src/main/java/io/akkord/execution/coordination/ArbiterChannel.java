@@ -11,6 +11,11 @@ public interface ArbiterChannel {
     /** Nothing was answered for a while: there may be a better way. */
     default void doubt() {}
 
+    /** Whether the arbiter belongs to this program and is running, so that its silence only means that it is busy. */
+    default boolean isOwn() {
+        return false;
+    }
+
     /** A clock that goes on while the process or its machine stands still. */
     default long nanoTime() {
         return System.nanoTime();

@@ -148,7 +148,10 @@ public final class CoordinationClient {
                 nanos > 0 && !await(() -> ticket.answer() != null, done -> scheduler.awaitOthers(done, nanos));
         if (!interrupted || mayLoseItem) {
             long last = beginLastTry(ticket) + (interrupted ? BEATS_UNTIL_DOUBT * 2 : BEATS_OF_PATIENCE);
-            while (!await(() -> ticket.answer() != null || beats > last, scheduler::awaitArbiter)) {
+            boolean isLimited = interrupted;
+            while (!await(
+                    () -> ticket.answer() != null || (beats > last && (isLimited || !channel.isOwn())),
+                    scheduler::awaitArbiter)) {
                 interrupted = true;
                 if (!mayLoseItem) {
                     break;
