@@ -2,6 +2,7 @@ package io.akkord.api;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -93,15 +94,31 @@ public interface GraphHandle<T> {
      * are kept, and the remaining tasks run the new code.
      *
      * <p>The stage completes when the decision is recorded in the journal. It fails with {@link GraphRejectedException}
-     * if no code has changed, the workers have different versions, or a lambda has changed.
+     * if no code has changed, the workers have different versions, or a lambda has changed. A changed lambda needs {@link #acceptChanged(Map, String)}.
      *
      * @param by the name of the person or system that accepts the change, which is recorded in the journal
      */
     CompletionStage<GraphStatus> acceptChanged(String by);
 
     /**
+     * Accepts changed code as {@link #acceptChanged(String)} does, and names the successors of the lambdas that the workers
+     * no longer find. The graph's status gives each such lambda an id and lists its candidates, which are the lambdas of
+     * the same class with the same signature. A successor receives the values that the previous lambda has captured.
+     *
+     * <p>The stage also fails with {@link GraphRejectedException} if a lambda that still has to run gets none of its
+     * candidates, or if the cluster's version is below 4.
+     *
+     * @param successors a candidate, such as {@code Shop.java:12}, for the id of each lambda. Ids that the graph does not
+     *     have are ignored
+     * @param by the name of the person or system that accepts the change, which is recorded in the journal
+     */
+    default CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
+        return acceptChanged(by);
+    }
+
+    /**
      * Replaces the code that was uploaded with the graph by the code of this program, for example to fix a bug. Changed
-     * operations are accepted as by {@link #acceptChanged}, and running tasks restart with the new code.
+     * operations are accepted as by {@link #acceptChanged(String)}, and running tasks restart with the new code.
      *
      * <p>The stage fails with {@link GraphRejectedException} if the graph has completed or was cancelled. It also fails
      * if the graph has no uploaded code or this session uploads none.

@@ -4,6 +4,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
 import java.util.List;
+import java.util.Map;
 
 /** What the supervisor of a graph understands. Commands travel inside of {@link GatewayCommand}, so they name their kind. */
 public sealed interface GraphCommand {
@@ -60,6 +61,14 @@ public sealed interface GraphCommand {
 
     /** From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}. */
     record AcceptChanged(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /**
+     * From a client, in a cluster of the newest version: as {@link AcceptChanged}, with the successors of lambdas.
+     *
+     * @param request the same in each repetition of the message, which therefore gets the first answer
+     */
+    record AcceptCode(long request, Map<String, String> successors, String by, Recipient<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /**
      * From a client: a decision about a replay that has stopped. Answer as for {@link SubmitGraph}.
