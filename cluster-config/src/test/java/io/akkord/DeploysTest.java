@@ -68,7 +68,7 @@ class DeploysTest {
                 return switch (name) {
                   case "saga" -> akkord.submit(name, Task.call(Steps::saga, new Order("tea"[[|, null]])).impure());
                   case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
-                  case "lambda" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
+                  case "lambda", "fixed-1", "fixed-2" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
                   case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
                   default -> akkord.submit(name, go.map(Steps::edited));
                 };
@@ -80,11 +80,11 @@ class DeploysTest {
             """
             import io.akkord.api.*;
             public class Sender implements java.util.function.BiConsumer<String, String> {
-              static String then(String before, boolean go) { return before + ", then " + Steps.edited(go); }
+              static String then(String before, boolean go) { return before + [[", once "|", then "]] + Steps.edited(go); }
               public void accept(String cluster, String what) {
                 try (Session akkord = io.akkord.Akkord.connect(cluster)) {
                   Task<String> before = Task.call(Steps::edited, true).checkpointed().withKey("before");
-                  if (what.equals("submit")) akkord.submit("sent", Task.combine(Sender::then, before, Task.awaiting("go", Boolean.class)));
+                  if (what.equals("submit")) akkord.submit("sent", Task.combine(Sender::then, before, Task.awaiting("go", Boolean.class)).map(text -> text + [["?"|"!"]]));
                   else Results.await(akkord.attach("sent").replaceCode("ada"));
                 }
               }
@@ -128,7 +128,7 @@ class DeploysTest {
         ClassLoader first = compile(1);
         ClassLoader second = compile(2);
         run(first, "wait", service -> {
-            List.of("saga", "retyped", "lambda", "order-1", "order-2", "later")
+            List.of("saga", "retyped", "lambda", "fixed-1", "fixed-2", "order-1", "order-2", "later")
                     .forEach(name -> Statuses.awaitMessage(service.submit(name), "go"));
             service.submit("report");
         });
@@ -142,6 +142,28 @@ class DeploysTest {
             assertThat(Statuses.awaitMessage(service.go("lambda"), "has changed"))
                     .contains("is a lambda")
                     .doesNotContain("--accept-changed");
+
+            Map.Entry<String, String> successor = advisedSuccessor(service.go("fixed-1"));
+            assertThat(successor.getValue()).isEqualTo("Deployed.java:31");
+            assertThatThrownBy(() -> Results.await(service.graph("fixed-1")
+                            .acceptChanged(Map.of(successor.getKey(), "Deployed.java:1"), "ada")))
+                    .hasMessageContaining("Deployed.java:1 is not a possible successor");
+            assertThat(CommandRun.of(
+                                    ClusterClient::connect,
+                                    "resume",
+                                    "--prefix",
+                                    "fixed-",
+                                    "--successor",
+                                    successor.toString(),
+                                    "--json",
+                                    "--cluster",
+                                    service.node().address().toString())
+                            .out())
+                    .contains("\"accepted\":[\"fixed-1\",\"fixed-2\"]");
+            assertThat(List.of(
+                            service.graph("fixed-1").await(),
+                            service.go("fixed-2").await()))
+                    .containsOnly("new");
 
             // One of them has met the change, and the other still waits for its signal.
             Statuses.awaitMessage(service.go("order-1"), "--accept-changed");
@@ -196,15 +218,25 @@ class DeploysTest {
             send.accept(compile(2), "replace");
             node.akkord().signal("sent", "go", true);
 
-            assertThat(graph.await()).isEqualTo("old, then new");
+            Results.await(graph.acceptChanged(Map.ofEntries(advisedSuccessor(graph)), "ada"));
+
+            assertThat(graph.await()).isEqualTo("old, then new!");
         }
+    }
+
+    private static Map.Entry<String, String> advisedSuccessor(GraphHandle<?> graph) {
+        String[] words = Statuses.awaitMessage(graph, "--successor")
+                .split("--successor ")[1]
+                .split("=|\\. ");
+        return Map.entry(words[0], words[1]);
     }
 
     private ClassLoader compile(int version) throws IOException {
         Path classes = Files.createDirectory(directory.resolve("v" + version));
         Path source = Files.writeString(
                 classes.resolve("Deployed.java"), SOURCE.replaceAll("\\[\\[(.*?)\\|(.*?)]]", "$" + version));
-        Path sender = Files.writeString(classes.resolve("Sender.java"), SENDER);
+        Path sender = Files.writeString(
+                classes.resolve("Sender.java"), SENDER.replaceAll("\\[\\[(.*?)\\|(.*?)]]", "$" + version));
 
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(

@@ -55,6 +55,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),
             Map.entry(GraphCommand.DeclareLost.class, Action.DECLARE_LOST),
+            Map.entry(GraphCommand.AcceptCode.class, Action.ACCEPT_CODE),
             Map.entry(GraphCommand.AcceptChanged.class, Action.ACCEPT_CODE));
 
     private Request(Action action, String target, ActorRef<?> asker) {

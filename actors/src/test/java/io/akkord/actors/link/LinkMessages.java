@@ -4,6 +4,7 @@ import io.akkord.api.Ordering;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.CallFailure;
@@ -131,6 +132,7 @@ public final class LinkMessages {
                 new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(CallId.numbered(7, 1, 0)), "returns", 0),
                 new ToSupervisor.Exposed(7, 3, "state", new byte[] {10, 0}),
                 new ToSupervisor.AwaitsStore("it is read-only"),
+                new ToSupervisor.Candidates(2, List.of(new LambdaCandidate("Shop.java:12", 77))),
                 new ToSupervisor.RetryWanted(
                         new ToSupervisor.Failed(7, 3, 1, Failure.of("java.io.IOException", "away"))));
     }

@@ -64,6 +64,11 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     }
 
     @Override
+    public CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
+        return graph.acceptChanged(successors, by);
+    }
+
+    @Override
     public CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
         return graph.resolveDivergence(resolution, by);
     }

@@ -1,6 +1,7 @@
 package io.akkord.core.message;
 
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.LambdaCandidate;
 import java.util.List;
 
 /**
@@ -29,7 +30,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.RetryWanted,
                 ToSupervisor.Exposed,
                 ToSupervisor.AwaitsStore,
-                ToSupervisor.Deviated {
+                ToSupervisor.Deviated,
+                ToSupervisor.Candidates {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -153,4 +155,7 @@ public sealed interface ToSupervisor
 
     /** Replaces {@link Diverged} from {@link io.akkord.api.internal.ClusterFeature#CALL_HEADERS} on. */
     record Deviated(Diverged report, Deviation how) implements ToSupervisor {}
+
+    /** The possible successors of a lambda that the last {@link OperationsChanged} has reported and that this worker lacks. */
+    record Candidates(int operation, List<LambdaCandidate> lambdas) implements ToSupervisor {}
 }

@@ -96,6 +96,8 @@ final class Inbox {
             session.heldBack = held;
         } else if (message instanceof ToSupervisor.OperationsChanged changed) {
             changedCode.reported(session, changed);
+        } else if (message instanceof ToSupervisor.Candidates candidates) {
+            changedCode.reported(session, candidates.operation(), candidates.lambdas());
         } else if (message instanceof ToSupervisor.Unreachable unreachable) {
             links.reported(session, unreachable);
         } else if (message instanceof ToSupervisor.WantFromJournal wanted) {

@@ -12,6 +12,7 @@ import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.workers.ChangedCode;
 import io.akkord.core.supervisor.workers.WorkerArrivals;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +61,13 @@ public final class Interventions {
      * @param by who accepts it
      */
     public Optional<String> acceptChangedCode(String by, long wallMillis) {
+        return acceptChangedCode(Map.of(), by, wallMillis);
+    }
+
+    /** As above, with the successors that an operator has named for lambdas. */
+    public Optional<String> acceptChangedCode(Map<String, String> successors, String by, long wallMillis) {
         return state.isSubmitted() && !state.isEnded()
-                ? changedCode.accept(by, wallMillis)
+                ? changedCode.accept(successors, by, wallMillis)
                 : Optional.of("the graph is not running: there is nothing to accept");
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.core.worker;
 
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.dataflow.InputSources;
 import io.akkord.core.worker.state.WorkerGraph;
@@ -33,6 +35,7 @@ final class GraphTables {
             graph.version = use.version();
             graph.submittedMillis = use.submittedMillis();
             port.useVersion(graph.id, use.version());
+            listCandidates(graph);
         } else if (message instanceof ToWorker.EarlierTries earlier) {
             graph.earlierTries.put(earlier.task(), earlier);
         } else if (message instanceof ToWorker.DefineExchange define) {
@@ -48,5 +51,15 @@ final class GraphTables {
             port.toSupervisor(graph.id, report);
             givingBack.giveBackChanged(graph);
         });
+        listCandidates(graph);
+    }
+
+    /** The supervisor names its version after the first operations, and an older one cannot read these lists. */
+    private void listCandidates(WorkerGraph graph) {
+        if (ClusterFeature.LAMBDA_SUCCESSORS.isIn(graph.version)) {
+            for (int row : graph.code.takeLostLambdas()) {
+                port.toSupervisor(graph.id, new ToSupervisor.Candidates(row, port.candidates(graph.id, row)));
+            }
+        }
     }
 }

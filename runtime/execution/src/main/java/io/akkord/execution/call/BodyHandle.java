@@ -4,6 +4,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -40,6 +41,11 @@ abstract class BodyHandle<T> implements GraphHandle<T> {
     @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
         return graph().acceptChanged(by);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
+        return graph().acceptChanged(successors, by);
     }
 
     @Override

@@ -154,8 +154,12 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
-        return gateway.forUser(gateway.ask(id.value(), client -> new GraphCommand.AcceptChanged(bounded(by), client))
-                .thenApply(control()::accepted));
+        return acceptChanged(Map.of(), by);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
+        return gateway.forUser(control().acceptChanged(Map.copyOf(successors), bounded(by)));
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -72,6 +73,19 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
 
     private CompletionStage<GraphStatus> retry(String by, long epoch) {
         return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
+    }
+
+    CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
+        long request = gateway.runtime().unique();
+        return supports(ClusterFeature.LAMBDA_SUCCESSORS)
+                .thenCompose(hasSuccessors -> hasSuccessors || successors.isEmpty()
+                        ? gateway.ask(
+                                        id.value(),
+                                        client -> hasSuccessors
+                                                ? new GraphCommand.AcceptCode(request, successors, by, client)
+                                                : new GraphCommand.AcceptChanged(by, client))
+                                .thenApply(this::accepted)
+                        : refused(ClusterFeature.LAMBDA_SUCCESSORS.refusal()));
     }
 
     CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {

@@ -56,6 +56,10 @@ final class ProgramLoader extends URLClassLoader {
         }
     }
 
+    boolean isFetched() {
+        return fetched;
+    }
+
     private List<URL> jars() {
         try {
             List<URL> jars = new ArrayList<>();

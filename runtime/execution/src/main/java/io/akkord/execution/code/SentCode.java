@@ -45,9 +45,17 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
             // Code that was sent has no application around it.
             return InstanceReferences.MISSING;
         }
+        if (isReplacement() && loader.isFetched()) {
+            return loader.resolver.presentFingerprint(spec);
+        }
         return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
                 ? 0
                 : program.fingerprintOf(spec.className());
+    }
+
+    /** Nothing is known about the classes of a replacement without looking into its jars. */
+    private boolean isReplacement() {
+        return program.classes().stream().allMatch(each -> each.fingerprint() == 0);
     }
 
     @Override

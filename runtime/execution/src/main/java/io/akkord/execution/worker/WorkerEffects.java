@@ -1,5 +1,6 @@
 package io.akkord.execution.worker;
 
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -75,6 +76,13 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
             return new long[0];
         }
         return worker.openBodies(graph, operations.get(0).program()).define(first, operations);
+    }
+
+    @Override
+    public List<LambdaCandidate> candidates(String graph, int operation) {
+        return worker.bodies(graph)
+                .map(bodies -> bodies.code().resolver().candidates(bodies.spec(operation)))
+                .orElse(List.of());
     }
 
     @Override

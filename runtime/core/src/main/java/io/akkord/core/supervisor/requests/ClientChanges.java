@@ -22,7 +22,7 @@ final class ClientChanges {
     private final HeldReplies replies;
     private final CatalogueEntry entry;
 
-    /** The outcomes of decisions about replays and lost results, so that a repeated request does not decide the next case too. */
+    /** The outcomes of decisions about code, replays and lost results, so that a repeated request does not decide the next case too. */
     private final Map<Long, Optional<String>> resolutions = new HashMap<>();
 
     /** Whether the submitter waits for the result anyway. */
@@ -124,13 +124,14 @@ final class ClientChanges {
                     scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
                     replace.replyTo());
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
-            Optional<String> refusal = scheduler.interventions().acceptChangedCode(accept.by(), graph.wallMillis());
-            refusal.ifPresentOrElse(
-                    why -> replies.send(
-                            accept.replyTo(),
-                            new ClientReply.Refused(
-                                    why, scheduler.interventions().whyNotAccepted())),
-                    () -> replies.acknowledge(accept.replyTo()));
+            answerAcceptance(
+                    scheduler.interventions().acceptChangedCode(accept.by(), graph.wallMillis()), accept.replyTo());
+        } else if (command instanceof GraphCommand.AcceptCode accept) {
+            answerAcceptance(
+                    resolutions.computeIfAbsent(accept.request(), isNew -> scheduler
+                            .interventions()
+                            .acceptChangedCode(accept.successors(), accept.by(), graph.wallMillis())),
+                    accept.replyTo());
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
             replies.acknowledgeUnless(
                     resolutions.computeIfAbsent(
@@ -150,6 +151,14 @@ final class ClientChanges {
             return false;
         }
         return true;
+    }
+
+    private void answerAcceptance(Optional<String> refusal, Recipient<ClientReply> client) {
+        refusal.ifPresentOrElse(
+                why -> replies.send(
+                        client,
+                        new ClientReply.Refused(why, scheduler.interventions().whyNotAccepted())),
+                () -> replies.acknowledge(client));
     }
 
     private boolean pausing(GraphCommand command) {

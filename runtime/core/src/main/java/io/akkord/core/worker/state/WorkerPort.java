@@ -3,6 +3,7 @@ package io.akkord.core.worker.state;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
+import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -52,6 +53,11 @@ public interface WorkerPort {
      * @return fingerprints of the code on this node; 0 where there is none, or it is not known
      */
     long[] defineOperations(String graph, int first, List<OperationSpec> operations);
+
+    /** The lambdas here that could succeed the lambda of a defined row. */
+    default List<LambdaCandidate> candidates(String graph, int operation) {
+        return List.of();
+    }
 
     /** The tasks that a graph's tasks return may use the formats of this version. Its operations are defined already. */
     default void useVersion(String graph, int version) {}

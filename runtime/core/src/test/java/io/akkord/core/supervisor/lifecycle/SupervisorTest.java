@@ -67,6 +67,18 @@ class SupervisorTest {
     }
 
     @Test
+    void aRepeatedRequestToAcceptCodeGetsTheFirstAnswer() {
+        List<ClientReply> first = ask(client -> new GraphCommand.AcceptCode(1, Map.of(), "ada", client));
+        submit(false);
+
+        assertThat(ask(client -> new GraphCommand.AcceptCode(1, Map.of(), "ada", client)))
+                .hasSize(1)
+                .isEqualTo(first);
+        assertThat(ask(client -> new GraphCommand.AcceptCode(2, Map.of(), "ada", client)))
+                .isNotEqualTo(first);
+    }
+
+    @Test
     void aReplyIsHeldUntilTheCommit() {
         submit(true);
         host.commitTime = SECOND;

@@ -15,6 +15,7 @@ import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.attribute.RefusalException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -95,12 +96,17 @@ public final class GraphActions {
 
     /** Whether the code has changed shows only when the action is carried out, because the graph must ask its workers. */
     public static GraphAction acceptChangedCode() {
+        return acceptChangedCode(Map.of());
+    }
+
+    /** As {@link #acceptChangedCode()}, with the successors of lambdas. */
+    public static GraphAction acceptChangedCode(Map<String, String> successors) {
         return (operator, graph) -> {
             requireOpen(graph);
             return () -> {
                 try {
                     return Results.await(acceptChanged(
-                            operator.session().attach(graph.status().id()), operator.name()));
+                            operator.session().attach(graph.status().id()), successors, operator.name()));
                 } catch (AkkordException refusal) {
                     require(!isUnchanged(refusal), graph, "has no changed code");
                     throw refusal;
@@ -109,16 +115,18 @@ public final class GraphActions {
         };
     }
 
-    /** As {@link GraphHandle#acceptChanged}, also of a graph that has not met the change yet. */
-    public static CompletionStage<GraphStatus> acceptChanged(GraphHandle<?> graph, String by) {
-        return acceptChanged(graph, by, ASKS);
+    /** As {@link GraphHandle#acceptChanged(Map, String)}, also of a graph that has not met the change yet. */
+    public static CompletionStage<GraphStatus> acceptChanged(
+            GraphHandle<?> graph, Map<String, String> successors, String by) {
+        return acceptChanged(graph, successors, by, ASKS);
     }
 
-    private static CompletionStage<GraphStatus> acceptChanged(GraphHandle<?> graph, String by, int asks) {
-        return graph.acceptChanged(by)
+    private static CompletionStage<GraphStatus> acceptChanged(
+            GraphHandle<?> graph, Map<String, String> successors, String by, int asks) {
+        return graph.acceptChanged(successors, by)
                 .exceptionallyCompose(error -> asks > 1 && isUnchanged(Results.causeOf(error))
                         ? CompletableFuture.supplyAsync(() -> asks - 1, LATER)
-                                .thenCompose(left -> acceptChanged(graph, by, left))
+                                .thenCompose(left -> acceptChanged(graph, successors, by, left))
                         : CompletableFuture.failedStage(error));
     }
 

@@ -8,6 +8,8 @@ import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.action.Operator;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.node.ClusterAccess;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -40,6 +42,15 @@ public final class ResumeCommand implements Callable<Integer> {
                 "Results that the old code has already recorded stay unchanged."
             })
     private boolean acceptChanged;
+
+    @Option(
+            names = "--successor",
+            paramLabel = "LAMBDA=CANDIDATE",
+            description = {
+                "Names the successor of a lambda that the workers no longer find, and implies --accept-changed. The graph's status shows the lambda's id and its candidates, such as Shop.java:12.",
+                "Repeat the option for each such lambda."
+            })
+    private Map<String, String> successors = new LinkedHashMap<>();
 
     @Option(
             names = "--failed",
@@ -90,13 +101,17 @@ public final class ResumeCommand implements Callable<Integer> {
         return target.single().map(this::resume).orElseGet(() -> target.apply(context, action()));
     }
 
+    private boolean acceptsCode() {
+        return acceptChanged || !successors.isEmpty();
+    }
+
     private GraphAction action() {
-        if (divergence != null || declareLost || (failed && acceptChanged)) {
+        if (divergence != null || declareLost || (failed && acceptsCode())) {
             throw target.usage("filters and --dry-run can be combined with at most one of --failed and"
                     + " --accept-changed, and not with --same-call, --abandon-call or --declare-lost");
         }
-        if (acceptChanged) {
-            return GraphActions.acceptChangedCode();
+        if (acceptsCode()) {
+            return GraphActions.acceptChangedCode(successors);
         }
         return failed ? GraphActions.resumeFailed() : GraphActions.resume();
     }
@@ -108,8 +123,8 @@ public final class ResumeCommand implements Callable<Integer> {
             if (failed) {
                 status = Answers.of(access.session().attach(id).retry(user));
             }
-            if (acceptChanged && !status.state().isFinal()) {
-                status = Answers.of(GraphActions.acceptChanged(access.session().attach(id), user));
+            if (acceptsCode() && !status.state().isFinal()) {
+                status = Answers.of(GraphActions.acceptChanged(access.session().attach(id), successors, user));
             }
             if (divergence != null && !status.state().isFinal()) {
                 status = Answers.of(access.session().attach(id).resolveDivergence(divergence.resolution(), user));
@@ -117,7 +132,7 @@ public final class ResumeCommand implements Callable<Integer> {
             if (declareLost) {
                 status = access.admin().requests().declareLost(id, user);
             }
-            if (!acceptChanged
+            if (!acceptsCode()
                     && !declareLost
                     && divergence == null
                     && status.attribute(GraphStatus.PAUSED_SINCE).isPresent()) {
