@@ -3,20 +3,28 @@ package io.akkord.samples.sweeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
+import io.akkord.TestSession;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.array.Chunked;
 import io.akkord.array.Create;
+import io.akkord.array.NumpyFiles;
 import io.akkord.array.ZarrArrays;
 import io.akkord.bag.Bags;
+import io.akkord.bag.Output;
 import io.akkord.image.Images;
+import io.akkord.image.LargeImages;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.Datasets;
+import io.akkord.learn.Inference;
+import io.akkord.learn.Models;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.linear.LogisticRegression;
@@ -24,18 +32,30 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.network.Layer;
 import io.akkord.learn.network.Network;
 import io.akkord.learn.network.Optimiser;
+import io.akkord.stream.StreamHandle;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
 import io.akkord.stream.file.Folder;
 import io.akkord.stream.file.JsonFiles;
+import io.akkord.table.CachedTable;
 import io.akkord.table.Row;
+import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.schema.OutputFormat;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sweeps a workflow that computes a number with a collection, deletes its intermediate files and mails the number. */
 class CollectionsInWorkflowsTest {
@@ -47,7 +67,23 @@ class CollectionsInWorkflowsTest {
         IMAGE(1),
         STREAM(21),
         LEARNING(100),
-        NETWORK(100);
+        NETWORK(100),
+        TABLE_FILE(21),
+        TABLE_OUTPUT(21),
+        CACHED_TABLE(20),
+        BAG_FOLDER(21),
+        NUMPY(6),
+        LARGE_IMAGE(48),
+        IMAGE_DATASET(1),
+        SAVED_MODEL(20),
+        PAUSED_STREAM(21),
+        REWOUND_STREAM(1),
+        DELETED_STREAM(42),
+        FAILED_STREAM(1),
+        LOOKUP_TABLE(2);
+
+        /** The others are swept only if the number of runs is given. */
+        static final Set<Job> ALWAYS_SWEPT = EnumSet.range(TABLE, NETWORK);
 
         final long expected;
 
@@ -60,10 +96,21 @@ class CollectionsInWorkflowsTest {
         final Disk disk = new Disk().with("in/churn.csv", LearningSweepsTest.CHURN);
         final Map<EffectToken, Long> mails = new HashMap<>();
 
+        private int tries;
+
         Office() throws IOException {}
 
-        long nightly(Job job) {
-            long figure = compute(job, Session.current(), disk);
+        /** Fails after its first mail, so that it is replayed when its files and graphs are gone. */
+        long failingOnce(Job job) throws IOException {
+            long figure = nightly(job);
+            if (++tries == 1) {
+                throw new IOException("the disk is full");
+            }
+            return figure;
+        }
+
+        long nightly(Job job) throws IOException {
+            long figure = compute(job, Session.current(), this);
             Session.current().compute(Task.call(this::tidyUp).effect());
             return Session.current().compute(Task.call(this::mail, figure).effect());
         }
@@ -88,7 +135,26 @@ class CollectionsInWorkflowsTest {
     void aWorkflowThatUsesACollectionMailsItsResultOnce() {
         KnownFaults.assertExactlyFoundBy(
                 "collections in workflows",
-                Stream.of(Job.values()).map(CollectionsInWorkflowsTest::sweepOf).toArray(Sweep<?>[]::new));
+                Stream.of(Job.values())
+                        .filter(job -> Job.ALWAYS_SWEPT.contains(job) || Integer.getInteger("sweep.runs") != null)
+                        .map(CollectionsInWorkflowsTest::sweepOf)
+                        .toArray(Sweep<?>[]::new));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReplayMakesTheSameCallsAndWritesNothingAgain(Job job) throws IOException {
+        try (Office office = new Office();
+                TestSession session = TestSession.start().withInstance("office", office)) {
+
+            long figure =
+                    session.compute(Task.call(office::failingOnce, job).impure().withRetry(RetryPolicy.tries(2)));
+
+            assertThat(figure).isEqualTo(job.expected);
+            assertThat(office.tries).isEqualTo(2);
+            assertThat(office.mails.values()).containsExactly(job.expected);
+            assertThat(office.disk.has("out")).isFalse();
+        }
     }
 
     private static Sweep<Office> sweepOf(Job job) {
@@ -107,7 +173,8 @@ class CollectionsInWorkflowsTest {
                 .withMaxRuns(12);
     }
 
-    private static long compute(Job job, Session session, Disk disk) {
+    private static long compute(Job job, Session session, Office office) throws IOException {
+        Disk disk = office.disk;
         String in = disk.at("in");
         String out = disk.at("out");
         return switch (job) {
@@ -132,8 +199,7 @@ class CollectionsInWorkflowsTest {
                 yield (long) ZarrArrays.open(out).sum().computeScalar(session);
             }
             case IMAGE -> {
-                session.compute(Images.of(Map.of("night", Task.literal(Raster.black(4, 4, 3))))
-                        .save(Path.of(out), "png"));
+                saveImage(session, out);
                 yield session.compute(
                                 Images.files(out).with(new ImageStep.Grey()).save(Path.of(disk.at("grey")), "png"))
                         .size();
@@ -156,7 +222,105 @@ class CollectionsInWorkflowsTest {
                             .withOptimiser(Optimiser.adam(0.3))
                             .withEpochs(4),
                     Datasets.in(session).of(new double[][] {{-1}, {1}}).classes(new String[] {"leaves", "stays"}));
+            case TABLE_FILE -> 1 + inPieces(session, in).write().file(out + "/all.csv");
+            case TABLE_OUTPUT -> {
+                ByteArrayOutputStream text = new ByteArrayOutputStream();
+                inPieces(session, in).write().to(OutputFormat.CSV, text);
+                yield text.toString(StandardCharsets.UTF_8).lines().count();
+            }
+            case CACHED_TABLE -> {
+                try (CachedTable cached = Tables.in(session).csv(in).cache()) {
+                    yield cached.count();
+                }
+            }
+            case BAG_FOLDER -> {
+                Bags.in(session).lines(in).write(Output.text(out));
+                yield Bags.in(session).lines(out).count();
+            }
+            case NUMPY -> {
+                session.compute(NumpyFiles.saveStack(Create.arange(4).rechunk(2), out));
+                yield (long) NumpyFiles.openStack(out).sum().computeScalar(session);
+            }
+            case LARGE_IMAGE -> LargeImages.open(saveImage(session, out), 2).size();
+            case IMAGE_DATASET -> {
+                saveImage(session, out);
+                yield Datasets.in(session).images(out, 2, 2).unlabelled().count();
+            }
+            case SAVED_MODEL -> {
+                Table churn = Tables.in(session).csv(in);
+                Dataset data = Datasets.in(session).of(churn).features("months").classes("outcome");
+                Models.save(session.compute(LogisticRegression.ofCost(1).fit(data)), out);
+                data.delete(session);
+                yield Inference.of(session, Models.load(out)).predict(churn).count();
+            }
+            case PAUSED_STREAM -> {
+                StreamHandle copy = Streams.in(session).text(Folder.of(in)).start("copy", JsonFiles.in(out));
+                copy.pause();
+                copy.resume();
+                while (copy.awaitRound().written() == 0) {
+                    session.compute(Task.after(Duration.ofSeconds(1)));
+                }
+                copy.pause();
+                yield copy.status().written();
+            }
+            case REWOUND_STREAM -> {
+                StreamHandle copy = Streams.in(session)
+                        .read(Folder.of(in), CollectionsInWorkflowsTest::length, CollectionsInWorkflowsTest::timeOf)
+                        .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd());
+                long written = copy.await().written();
+                copy.rewind(Instant.EPOCH);
+                yield copy.await().written() / written;
+            }
+            case DELETED_STREAM -> copyAndDelete(session, in, out) + copyAndDelete(session, in, out);
+            case FAILED_STREAM -> {
+                StreamHandle failing = Streams.in(session)
+                        .text(Folder.of(in))
+                        .map(CollectionsInWorkflowsTest::refuse)
+                        .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd());
+                try {
+                    yield failing.await().written();
+                } catch (TaskFailedException failed) {
+                    failing.delete();
+                    yield failed.getCause().toString().contains("a bad line") ? 1 : 0;
+                }
+            }
+            case LOOKUP_TABLE -> {
+                Streams.in(session).replaceLookupTable("plans", Task.literal(Map.of("basic", 1)));
+                Streams.in(session).replaceLookupTable("plans", Task.literal(Map.of("basic", 1, "gold", 2)));
+                yield session.compute(session.<Map<?, ?>>published("plans")).size();
+            }
         };
+    }
+
+    private static Table inPieces(Session session, String in) {
+        return Tables.in(session).withPartitionBytes(100).csv(in);
+    }
+
+    private static String saveImage(Session session, String folder) {
+        session.compute(
+                Images.of(Map.of("night", Task.literal(Raster.black(4, 4, 3)))).save(Path.of(folder), "png"));
+        return folder + "/night.png";
+    }
+
+    private static long copyAndDelete(Session session, String in, String out) {
+        StreamHandle copy = Streams.in(session)
+                .text(Folder.of(in))
+                .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd());
+        long written = copy.await().written();
+        copy.delete();
+        return written;
+    }
+
+    static int length(byte[] line) {
+        return line.length;
+    }
+
+    static Instant timeOf(int length) {
+        return Instant.ofEpochSecond(length);
+    }
+
+    static String refuse(String line) {
+        throw new IllegalArgumentException("a bad line");
     }
 
     private static long percentRight(Session session, Learner learner, Dataset data) {

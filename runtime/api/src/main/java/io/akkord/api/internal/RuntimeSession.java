@@ -5,6 +5,7 @@ import io.akkord.api.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** What Akkord's own sessions offer its collections beyond {@link Session}. */
 public interface RuntimeSession {
@@ -20,6 +21,22 @@ public interface RuntimeSession {
     /** Whether the cluster's version has a feature. It fails if no coordinator answers. */
     default boolean supports(ClusterFeature feature) {
         return true;
+    }
+
+    /**
+     * Returns a value that a replay of the session's task gets again. It reaches the journal with the task's next call. A replay also
+     * gets an exception of the supplier again, unless that was a time-out or an I/O error. Collections use {@link Recorded}.
+     */
+    default <T> T recorded(String kind, Supplier<T> fresh) {
+        return fresh.get();
+    }
+
+    /**
+     * Whether this is the session of a task whose graph was submitted with {@link ClusterFeature#REPLAYABLE_COLLECTIONS}. The answer
+     * is the same in all tries, so a collection can choose its calls by it.
+     */
+    default boolean hasReplayableCollections() {
+        return false;
     }
 
     /** Waits for a limited time by the session's clock, and returns whether the stage is done. */

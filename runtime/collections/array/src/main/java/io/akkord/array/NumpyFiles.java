@@ -1,6 +1,7 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
 import io.akkord.array.store.ArrayFile;
@@ -56,7 +57,7 @@ public final class NumpyFiles {
      * @param url a path or URL that the calling program and all workers can read
      */
     public static Chunked open(String url) {
-        NpyShape file = NpyShape.of(url);
+        NpyShape file = shapeOf(url);
         return open(ArrayFile.of(url), file, Chunks.auto(file.shape(), file.type()));
     }
 
@@ -75,7 +76,11 @@ public final class NumpyFiles {
      * @throws IllegalArgumentException if the shape of the chunks differs from the file's shape
      */
     public static Chunked open(String url, Chunks chunks) {
-        return open(ArrayFile.of(url), NpyShape.of(url), chunks);
+        return open(ArrayFile.of(url), shapeOf(url), chunks);
+    }
+
+    private static NpyShape shapeOf(String url) {
+        return Recorded.value("the header of " + url, () -> NpyShape.of(url));
     }
 
     private static Chunked open(ArrayFile path, NpyShape file, Chunks chunks) {
@@ -100,7 +105,7 @@ public final class NumpyFiles {
 
     /** Reads an array from an {@code .npz} archive by path or URL, like {@link #openArchive(Path, String)}. */
     public static Chunked openArchive(String url, String name) {
-        Block block = Npz.read(ArrayFile.of(url), name);
+        Block block = Recorded.value("the array " + name + " of " + url, () -> Npz.read(ArrayFile.of(url), name));
         return Create.of(block, Chunks.auto(Shapes.toLongs(block.shape()), block.dtype()));
     }
 
@@ -123,7 +128,7 @@ public final class NumpyFiles {
     }
 
     private static Chunked openWhole(String url) {
-        NpyShape file = NpyShape.of(url);
+        NpyShape file = shapeOf(url);
         return open(ArrayFile.of(url), file, Chunks.regular(file.shape(), -1));
     }
 
@@ -138,7 +143,11 @@ public final class NumpyFiles {
 
     /** Opens a directory of numbered files by path or URL, like {@link #openStack(Path)}. */
     public static Chunked openStack(String url) {
-        ArrayFile directory = ArrayFile.of(url);
+        List<String> files = Recorded.value("the stack " + url, () -> filesOfStack(ArrayFile.of(url)));
+        return stack(files.toArray(String[]::new));
+    }
+
+    private static List<String> filesOfStack(ArrayFile directory) {
         Set<Integer> numbers = new TreeSet<>();
         try {
             directory.names().stream()
@@ -158,7 +167,7 @@ public final class NumpyFiles {
             }
             files.add(directory.resolve(number + ".npy").url());
         }
-        return stack(files.toArray(String[]::new));
+        return files;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
 import io.akkord.array.store.ArrayFile;
@@ -49,7 +50,7 @@ public final class ZarrArrays {
     }
 
     private static Chunked open(ArrayFile directory) {
-        ZarrShape stored = ZarrShape.of(directory);
+        ZarrShape stored = Recorded.value("the Zarr array " + directory.url(), () -> ZarrShape.of(directory));
         Chunks chunks = stored.shape().length == 0 ? Chunks.of() : Chunks.regular(stored.shape(), stored.part());
         String path = directory.url();
         return Chunked.of(new Node(

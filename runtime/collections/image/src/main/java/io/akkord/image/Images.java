@@ -1,6 +1,7 @@
 package io.akkord.image;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.Raster;
@@ -39,7 +40,7 @@ public final class Images {
         List<ImageSource> sources = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
         for (String text : filesFoldersOrGlobs) {
-            ImagePaths found = ImagePaths.of(text);
+            ImagePaths found = Recorded.value("the images in " + text, () -> ImagePaths.of(text));
             LeftOut.say(text, found.leftOut());
             found.images().forEach(path -> sources.add(ImageSource.file(path)));
             leftOut.addAll(found.leftOut());

@@ -1,6 +1,7 @@
 package io.akkord.image;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.Block;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -52,10 +53,10 @@ public final class LargeImages {
 
     /** Opens an image by path or URL, like {@link #open(Path, int)}. */
     public static Chunked open(String url, int side) {
-        UprightFile source = UprightFile.of(
-                Storage.isUrl(url)
-                        ? Storage.absolute(url)
-                        : FileNames.path(url).toAbsolutePath().toString());
+        String path = Storage.isUrl(url)
+                ? Storage.absolute(url)
+                : FileNames.path(url).toAbsolutePath().toString();
+        UprightFile source = Recorded.value("the header of the image " + path, () -> UprightFile.of(path));
         TileFile stored = source.stored();
         long rows = source.size()[0];
         long columns = source.size()[1];

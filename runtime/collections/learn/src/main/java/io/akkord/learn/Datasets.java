@@ -7,7 +7,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.bag.Bag;
 import io.akkord.learn.convert.Slices;
@@ -171,13 +171,15 @@ public final class Datasets {
     }
 
     private Dataset computed(Intake intake, Task<List<Stored>> partitions, Consumer<String> leftOut) {
-        GraphId graph = name.orElseGet(() -> new GraphId("dataset-" + Surroundings.uniqueId()));
+        GraphId graph = name.orElseGet(() -> new GraphId(Recorded.name("dataset-")));
         try {
             return intake.computed(graph.value(), partitions, leftOut);
         } catch (TaskFailedException failed) {
             throw Failures.explained(failed);
         } catch (GraphRejectedException refused) {
-            throw name.isPresent() && exists(graph) ? taken(graph, refused) : refused;
+            throw name.isPresent() && Recorded.value("the graph " + graph, () -> exists(graph))
+                    ? taken(graph, refused)
+                    : refused;
         }
     }
 

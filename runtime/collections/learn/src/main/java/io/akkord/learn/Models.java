@@ -1,6 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
@@ -108,6 +109,10 @@ public final class Models {
      */
     public static Model load(String url) {
         String place = Storage.absolute(url).replaceFirst("/model\\.json$", "");
+        return Recorded.value("the model in " + place, () -> read(place));
+    }
+
+    private static Model read(String place) {
         try {
             Storage storage = Storage.guarded();
             Optional<StoredFile> file = isWebFolder(storage, place) ? Optional.empty() : storage.find(place);
@@ -161,6 +166,11 @@ public final class Models {
 
     private static String write(Model model, String url, boolean replace) {
         String place = Storage.absolute(url);
+        // A replay must not put this model over a later one.
+        return Recorded.value("the saving of a model in " + place, () -> store(model, place, replace));
+    }
+
+    private static String store(Model model, String place, boolean replace) {
         try {
             if (Storage.guarded().find(place).isPresent()) {
                 throw new FileAlreadyExistsException(place);

@@ -1,5 +1,6 @@
 package io.akkord.stream;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.Operation1;
 import io.akkord.api.Session;
 import io.akkord.bag.value.Pair;
@@ -217,7 +218,8 @@ public final class RecordStream<T> {
      */
     public StreamHandle start(String name, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
-        Takeover.by(handle.series(), options.pipeline(target("", sink))).start();
+        Pipeline pipeline = options.pipeline(target("", sink));
+        handle.calls().run("the start", series -> Takeover.by(series, pipeline).start());
         return handle;
     }
 
@@ -244,9 +246,11 @@ public final class RecordStream<T> {
      */
     public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
-        handle.series()
-                .awaitRecorded(Takeover.by(handle.series(), options.pipeline(target("", sink)))
-                        .rewind(time));
+        Pipeline pipeline = options.pipeline(target("", sink));
+        String round = handle.calls().change("the rewind", series -> Takeover.by(series, pipeline)
+                .rewind(time)
+                .value());
+        handle.calls().awaitPrepared(new GraphId(round));
         return handle;
     }
 

@@ -8,8 +8,10 @@ import io.akkord.api.StreamFigures;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.StreamDetails;
 import io.akkord.stream.round.Deletion;
+import io.akkord.stream.round.OpenRound;
 import io.akkord.stream.round.Resume;
 import io.akkord.stream.round.Series;
+import io.akkord.stream.round.SeriesCalls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,14 +29,14 @@ import java.util.Optional;
  */
 public final class StreamHandle {
 
-    private final Series series;
+    private final SeriesCalls calls;
 
     StreamHandle(Session session, String name) {
-        this.series = Series.of(session, Names.require("stream", name));
+        this.calls = new SeriesCalls(Series.of(session, Names.require("stream", name)));
     }
 
-    Series series() {
-        return series;
+    SeriesCalls calls() {
+        return calls;
     }
 
     /**
@@ -46,11 +48,11 @@ public final class StreamHandle {
      * @throws GraphNotFoundException if the stream does not exist
      */
     public StreamStatus status() {
-        return series.look(this::status);
+        return calls.observe("the status", series -> series.look(rounds -> status(series, rounds)));
     }
 
-    private StreamStatus status(List<GraphStatus> rounds) {
-        GraphStatus last = last(rounds);
+    private static StreamStatus status(Series series, List<GraphStatus> rounds) {
+        GraphStatus last = last(series, rounds);
         StreamFigures figures = StreamFigures.of(series.session(), rounds);
         StreamDetails details = StreamDetails.of(series.session(), rounds);
         StreamStatus.State state =
@@ -78,7 +80,7 @@ public final class StreamHandle {
                 details.losses());
     }
 
-    private GraphStatus last(List<GraphStatus> rounds) {
+    private static GraphStatus last(Series series, List<GraphStatus> rounds) {
         if (rounds.isEmpty()) {
             throw new GraphNotFoundException("there is no stream " + series.stream() + "; start it");
         }
@@ -95,15 +97,34 @@ public final class StreamHandle {
      * @throws GraphNotFoundException if the stream does not exist
      */
     public StreamStatus awaitRound() {
-        if (series.look(this::awaitLast)) {
-            series.look(this::awaitLast);
+        if (awaitLast()) {
+            awaitLast();
         }
         return status();
     }
 
+    private boolean awaitLast() {
+        Series series = calls.series();
+        return calls.areRecorded()
+                ? calls.openRound(StreamHandle::openRound).map(calls::await).orElse(false)
+                : series.look(rounds -> awaitLast(series, rounds));
+    }
+
+    /** Returns nothing if the stream has finished, and throws like {@link #await} if it has stopped otherwise. */
+    private static Optional<OpenRound> openRound(Series series) {
+        return series.look(rounds -> {
+            GraphStatus last = last(series, rounds);
+            if (!last.state().isFinal()) {
+                return Optional.of(OpenRound.of(series, last));
+            }
+            awaitLast(series, rounds);
+            return Optional.empty();
+        });
+    }
+
     /** Returns whether the round was one that only leads to the next. */
-    private boolean awaitLast(List<GraphStatus> rounds) {
-        GraphStatus last = last(rounds);
+    private static boolean awaitLast(Series series, List<GraphStatus> rounds) {
+        GraphStatus last = last(series, rounds);
         StreamFigures.State state = StreamFigures.of(series.session(), rounds).stateWith(last);
         if (state == StreamFigures.State.PAUSED && last.state() == GraphStatus.State.CANCELLED) {
             throw new GraphCancelledException("stream " + series.stream() + " is paused; resume it, or start it again");
@@ -129,10 +150,15 @@ public final class StreamHandle {
      * @see #awaitRound()
      */
     public StreamStatus await() {
+        if (calls.areRecorded()) {
+            calls.awaitAll(StreamHandle::openRound);
+            return status();
+        }
+        Series series = calls.series();
         while (true) {
             Optional<StreamStatus> end = series.look(rounds -> {
-                awaitLast(rounds);
-                return last(rounds).state().isFinal() ? Optional.of(status(rounds)) : Optional.empty();
+                awaitLast(series, rounds);
+                return last(series, rounds).state().isFinal() ? Optional.of(status(series, rounds)) : Optional.empty();
             });
             if (end.isPresent()) {
                 return end.get();
@@ -150,7 +176,7 @@ public final class StreamHandle {
      * @see #resume()
      */
     public void pause() {
-        series.pause();
+        calls.pause();
     }
 
     /**
@@ -198,8 +224,9 @@ public final class StreamHandle {
     }
 
     private void takeOver(boolean acceptsLosses, Optional<Instant> time) {
-        last(series.rounds());
-        new Resume(series.stream(), acceptsLosses, time).run(series);
+        calls.observe(
+                "the last round", series -> last(series, series.rounds()).id().value());
+        new Resume(calls.series().stream(), acceptsLosses, time).run(calls);
     }
 
     /**
@@ -207,6 +234,6 @@ public final class StreamHandle {
      * worker. A new stream with the same name reads its sources from the beginning, and sinks treat its output as new.
      */
     public void delete() {
-        new Deletion(series).run();
+        new Deletion(calls).run();
     }
 }

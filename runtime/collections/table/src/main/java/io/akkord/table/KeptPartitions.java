@@ -4,9 +4,11 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.QueryLabel;
-import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
@@ -47,7 +49,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     private static String nameOf(Runner runner) {
-        return runner.name().orElseGet(() -> "table-" + Surroundings.uniqueId());
+        return runner.name().orElseGet(() -> Recorded.name("table-"));
     }
 
     /** @param end includes the submission, because an interrupt during that must delete the graph too */
@@ -71,9 +73,23 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     /** One result for this program. No graph is needed for that, and no worker holds it. */
-    @SuppressWarnings("unchecked") // its task gave it
     R fetch(int partition) {
-        return (R) Results.await(runner.session().attach(graph).result(Outputs.key(partition)));
+        return fetch(runner.session(), partition);
+    }
+
+    /** Like {@link #fetch}, but a replay of the current task gets the result again, even after the graph was deleted. */
+    R fetchRecorded(int partition) {
+        return runner.session().compute(Task.<R>of(graph, Outputs.key(partition)));
+    }
+
+    /** Like {@link #fetch}, for a result that a replay of the current task does not ask for. */
+    R fetchUnrecorded(int partition) {
+        return fetch(RuntimeSession.of(runner.session()).unrecorded(), partition);
+    }
+
+    @SuppressWarnings("unchecked") // its task gave it
+    private R fetch(Session session, int partition) {
+        return (R) Results.await(session.attach(graph).result(Outputs.key(partition)));
     }
 
     /** Deletes it unless a user has named it, also in a thread that was interrupted. */

@@ -1,12 +1,11 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.TableFormats;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Outputs;
@@ -25,6 +24,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -177,25 +177,16 @@ public final class TableWriter {
         OutputFormat format = OutputFormat.ofName(url);
         boolean isArray =
                 Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
-        AtomicLong rows = new AtomicLong();
-        Storage.Content content = out -> {
-            try (OutputStream compressed = Compression.ofName(url).compress(out)) {
-                rows.set(write(format, isArray, CsvOutput.Target.FILE, compressed));
-            }
-        };
-        try {
-            Storage storage = Storage.unguarded();
-            TableFormats.whyNotWrite(storage, url).ifPresent(why -> {
-                throw new TableException(why);
-            });
-            if (overwrites) {
-                storage.write(url, content);
-            } else if (storage.find(url).isPresent() || !storage.createIfAbsent(url, content)) {
-                throw new TableException(Redaction.message(url) + " exists; choose another name, or call overwrite()");
-            }
-        } catch (IOException e) {
-            throw new TableException(Redaction.message(url) + " cannot be written: " + e.getMessage(), e);
+        SingleFile file = new SingleFile(url, overwrites);
+        Recorded.value("the place of the file " + url, file::requireWritable);
+        if (Recorded.mayChangeCalls()) {
+            // A replay repeats the calls that compute the rows, but not the writing.
+            return file.reporting(() ->
+                    write(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded, file::writeOnce));
         }
+        AtomicLong rows = new AtomicLong();
+        file.write(out -> rows.set(
+                write(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch, content -> content.writeTo(out))));
         return rows.get();
     }
 
@@ -210,10 +201,24 @@ public final class TableWriter {
      * @throws TableException if the query fails, or {@link #partitionBy} was called
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
-        return write(format, false, CsvOutput.Target.STREAM, out);
+        return write(
+                format,
+                false,
+                CsvOutput.Target.STREAM,
+                Recorded.mayChangeCalls() ? KeptPartitions::fetchRecorded : KeptPartitions::fetch,
+                content -> content.writeTo(out));
     }
 
-    private long write(OutputFormat format, boolean isJsonArray, CsvOutput.Target target, OutputStream out)
+    private interface Destination {
+        void take(Storage.Content content) throws IOException;
+    }
+
+    private long write(
+            OutputFormat format,
+            boolean isJsonArray,
+            CsvOutput.Target target,
+            BiFunction<KeptPartitions<FilePiece>, Integer, FilePiece> fetch,
+            Destination destination)
             throws IOException {
         if (!keys.isEmpty()) {
             throw new TableException("one file cannot be partitioned by " + keys
@@ -227,19 +232,19 @@ public final class TableWriter {
         if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
                     isOnePiece ? pieces.get(0) : query.run(new Outputs.OneParquet(query.columns())));
-            file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn);
+            destination.take(out -> file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn));
             return whole.rows();
         }
         KeptPartitions<FilePiece> stored =
                 KeptPartitions.temporary(table.runner, query, new Outputs.KeptText(new FilePiece.Writer(format)));
         try {
-            file.write(
+            destination.take(out -> file.write(
                     IntStream.range(0, stored.extents().size())
                             .<CsvOutput.Bytes>mapToObj(
-                                    i -> () -> stored.fetch(i).bytes().open())
+                                    i -> () -> fetch.apply(stored, i).bytes().open())
                             .toList(),
                     out,
-                    table.runner.notices()::warn);
+                    table.runner.notices()::warn));
             return stored.extents().stream().mapToLong(Extent::rows).sum();
         } finally {
             stored.release();

@@ -49,6 +49,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     private final Actions actions;
     private final SagaCalls sagas;
     private final ProgramCalls programCalls;
+    private final Observations observations;
     private final Supplier<Session> outerSessions;
 
     private @Nullable Session outer;
@@ -61,6 +62,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
         this.own = graph;
         this.caller = new Caller(task, code, graph);
         this.actions = new Actions(caller, graph);
+        this.observations = new Observations(caller, code.codec());
         this.outerSessions = outer;
         this.programCalls = new ProgramCalls(this, actions);
         this.sagas = new SagaCalls(caller, graph, this::outer);
@@ -298,6 +300,18 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public boolean supports(ClusterFeature feature) {
         return RuntimeSession.of(outer()).supports(feature);
+    }
+
+    @Override
+    public <T> T recorded(String kind, Supplier<T> fresh) {
+        return ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(own.clusterVersion())
+                ? observations.draw(kind, fresh)
+                : fresh.get();
+    }
+
+    @Override
+    public boolean hasReplayableCollections() {
+        return observations.areOfWholeHistory();
     }
 
     /** Does nothing: the session ends with its task. */

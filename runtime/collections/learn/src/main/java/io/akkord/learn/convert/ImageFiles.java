@@ -1,5 +1,6 @@
 package io.akkord.learn.convert;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.image.ImageBag;
 import io.akkord.image.Images;
 import io.akkord.image.kernel.Kernel;
@@ -50,6 +51,10 @@ public final class ImageFiles {
     /** One image, or those anywhere below a folder in the order of their paths. What is hidden is left out, and other files with a warning. */
     public static List<StoredFile> below(String url) {
         String place = Storage.absolute(url);
+        return Recorded.value("the images below " + place, () -> list(place));
+    }
+
+    private static List<StoredFile> list(String place) {
         try {
             Storage storage = Storage.guarded();
             Optional<StoredFile> single = storage.find(place);

@@ -1,6 +1,7 @@
 package io.akkord.learn.onnx;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -44,8 +45,10 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
      */
     public static Embedding of(String url, String layer, ImagePreprocessing images) {
         String place = Storage.absolute(url);
-        LayerFeatures features = LayerFeatures.of(LayerSource.cut(place, layer), images);
-        return new Embedding(place, layer, images, features.digest(), features.width());
+        return Recorded.value("the layer " + layer + " of " + place, () -> {
+            LayerFeatures features = LayerFeatures.of(LayerSource.cut(place, layer), images);
+            return new Embedding(place, layer, images, features.digest(), features.width());
+        });
     }
 
     /**

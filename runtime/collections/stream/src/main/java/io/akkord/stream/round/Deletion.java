@@ -15,25 +15,34 @@ import java.util.Optional;
 
 /** Deletes a stream with its state, after its sinks have published what they hold back. */
 public final class Deletion {
-    private final Series series;
+    private final SeriesCalls calls;
     private final Session session;
 
-    public Deletion(Series series) {
-        this.series = series;
-        this.session = series.session();
+    /** What is left to do after the last round. */
+    record Remains(Optional<SinkFlush> flush, List<StateFolder> folders) {
+        static Remains of(Checkpoint last) {
+            return new Remains(
+                    Optional.of(new SinkFlush(last.receipt())).filter(SinkFlush::isNeeded),
+                    last.life().folders());
+        }
+    }
+
+    public Deletion(SeriesCalls calls) {
+        this.calls = calls;
+        this.session = calls.series().session();
     }
 
     public void run() {
-        series.pause();
-        Optional<Checkpoint> last = checkpoint();
-        last.map(checkpoint -> new SinkFlush(checkpoint.receipt()))
-                .filter(SinkFlush::isNeeded)
-                .ifPresent(this::flush);
-        series.rounds().forEach(round -> session.delete(round.id()));
-        last.ifPresent(checkpoint -> deleteFiles(checkpoint.life().folders()));
+        calls.pause();
+        Optional<Remains> remains =
+                calls.change("the remains", series -> checkpoint(series).map(Remains::of));
+        remains.flatMap(Remains::flush).ifPresent(this::flush);
+        calls.run("the deletion", series -> series.rounds()
+                .forEach(round -> series.session().delete(round.id())));
+        remains.map(Remains::folders).ifPresent(this::deleteFiles);
     }
 
-    private Optional<Checkpoint> checkpoint() {
+    private static Optional<Checkpoint> checkpoint(Series series) {
         try {
             return series.look(rounds -> Recovery.of(series.recent(rounds))).map(Recovery::checkpoint);
         } catch (AkkordException unreadable) {
@@ -45,10 +54,10 @@ public final class Deletion {
 
     private void flush(SinkFlush flush) {
         try {
-            Resume.request(series, "flush", flush);
+            calls.request("flush", flush);
         } catch (StreamException | TaskFailedException e) {
             throw new StreamException(
-                    "stream " + series.stream()
+                    "stream " + calls.series().stream()
                             + " is paused but not deleted, because a sink cannot publish the records that it holds: "
                             + e.getMessage() + ". To discard these records, delete the stream's graphs by hand",
                     e);
@@ -57,16 +66,21 @@ public final class Deletion {
 
     /** The task stays submitted if there is no worker now, or if the store does not answer. */
     private void deleteFiles(List<StateFolder> folders) {
-        GraphHandle<?> deletion = session.submit(Task.gather(folders.stream()
+        Task<?> all = Task.gather(folders.stream()
                 .map(folder -> Task.call(StateFolder::delete, folder)
                         .withRetry(Retries.OUTSIDE)
                         .impure())
-                .toList()));
+                .toList());
+        if (calls.areRecorded()) {
+            session.compute(all);
+            return;
+        }
+        GraphHandle<?> deletion = session.submit(all);
         if (RuntimeSession.of(session).await(deletion.result(), Series.PATIENCE)) {
             deletion.await();
             session.delete(deletion.id());
         } else {
-            StreamLog.warn("The state files of stream " + series.stream() + " are not deleted yet. The graph "
+            StreamLog.warn("The state files of stream " + calls.series().stream() + " are not deleted yet. The graph "
                     + deletion.id() + " keeps trying.");
         }
     }

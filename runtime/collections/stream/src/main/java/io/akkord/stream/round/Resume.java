@@ -1,11 +1,8 @@
 package io.akkord.stream.round;
 
-import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Operation1;
-import io.akkord.api.Task;
-import io.akkord.api.TaskFailedException;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.value.StreamException;
 import java.time.Instant;
@@ -28,32 +25,13 @@ public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rew
     }
 
     /** Runs this on a worker, and waits for it. */
-    public void run(Series series) {
+    public void run(SeriesCalls calls) {
         String verb = rewindTo.isPresent() ? "rewind" : acceptsLosses ? "accept-loss" : "resume";
-        request(series, verb, this).ifPresent(round -> series.awaitRecorded(new GraphId(round)));
-    }
-
-    /**
-     * Runs an operation on the stream's stored job. A cluster recognises the verb. It checks the caller's right to the round, and gives
-     * the task the round's code and owner.
-     */
-    static <T> T request(Series series, String verb, Operation1<Job, T> operation) {
-        return series.look(rounds -> {
-            GraphId round = withJob(series, rounds);
-            try {
-                return series.session()
-                        .compute(Task.of(round, RoundKeys.JOB, Job.class)
-                                .map(operation)
-                                .impure()
-                                .withKey(verb + "." + round));
-            } catch (TaskFailedException failed) {
-                throw failed.getCause() instanceof AkkordException refusal ? refusal : failed;
-            }
-        });
+        calls.request(verb, this).ifPresent(round -> calls.awaitPrepared(new GraphId(round)));
     }
 
     /** An earlier round has the same job, unless a program has taken the stream over since. */
-    private static GraphId withJob(Series series, List<GraphStatus> rounds) {
+    static GraphId withJob(Series series, List<GraphStatus> rounds) {
         for (int i = rounds.size() - 1; i >= 0; i--) {
             RecordedRound round = RecordedRound.of(series.session(), rounds.get(i));
             if (round.has(RoundKeys.JOB)

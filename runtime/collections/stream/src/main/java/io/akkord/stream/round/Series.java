@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The graphs of a stream. Whoever submits the next number has the stream, be it the last task of a round or a program.
@@ -159,11 +160,23 @@ public record Series(Session session, String stream, boolean isInTask) {
     /** Once a write is recorded, its batch is never read again. */
     private boolean awaitWrites(List<GraphStatus> rounds) {
         return !isInTask
-                && rounds.stream()
-                        .filter(round -> !round.state().isFinal() && round.workers() > 0)
-                        .map(round -> RecordedRound.of(session, round))
+                && running(rounds)
                         .flatMap(round -> round.underWay().stream().map(round.handle()::result))
                         .allMatch(result -> RuntimeSession.of(session).await(result, PATIENCE));
+    }
+
+    /** Names the tasks that a pause should wait for. */
+    List<String> writesUnderWay(List<GraphStatus> rounds) {
+        return running(rounds)
+                .flatMap(round ->
+                        round.underWay().stream().map(key -> round.handle().id() + " " + key))
+                .toList();
+    }
+
+    private Stream<RecordedRound> running(List<GraphStatus> rounds) {
+        return rounds.stream()
+                .filter(round -> !round.state().isFinal() && round.workers() > 0)
+                .map(round -> RecordedRound.of(session, round));
     }
 
     /** Deletes the rounds before the last completed one. */

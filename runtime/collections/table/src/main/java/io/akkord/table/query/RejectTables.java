@@ -2,6 +2,7 @@ package io.akkord.table.query;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.SkipSettings;
@@ -29,6 +30,8 @@ public final class RejectTables {
 
     /** @param name begins the names of the graphs, so that a resumed action does not count again */
     public List<SkippedRows> count(Session session, Query query, Optional<String> name) {
+        // The calls of a task must not depend on what its process has counted before.
+        boolean mayReuse = name.isEmpty() && !Recorded.mayChangeCalls();
         List<SkippedRows> all = new ArrayList<>();
         for (SourceUse source : query.sources()) {
             if (!SkippedRows.partitionsOf(source.listing()).isEmpty()) {
@@ -36,7 +39,7 @@ public final class RejectTables {
                         ? session.compute(Task.call(SourceUse::wantedFiles, source))
                         : source.listing();
                 SkippedRows skipped = remembered().stream()
-                        .filter(known -> name.isEmpty() && known.isOf(listing))
+                        .filter(known -> mayReuse && known.isOf(listing))
                         .findFirst()
                         .orElseGet(() -> count(session, listing, name));
                 remember(

@@ -7,6 +7,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,9 +49,14 @@ public final class LookupTables {
         }
     }
 
+    /** A replay of the current task gets the answer of its earlier try. */
+    private static boolean wasPublished(Session session, String name) {
+        return Recorded.value("the lookup table " + name, () -> isPublished(session, name));
+    }
+
     /** At every step, and after a crash at any of them, {@link #find} gives the whole former table or the whole new one. */
     public static void replace(Session session, String name, Task<? extends Map<?, ?>> table) {
-        if (isPublished(session, successor(name))) {
+        if (wasPublished(session, successor(name))) {
             finish(session, name);
         }
         session.unpublish(successor(name));
@@ -61,7 +67,7 @@ public final class LookupTables {
     }
 
     private static void finish(Session session, String name) {
-        if (!isPublished(session, name)) {
+        if (!wasPublished(session, name)) {
             session.unpublish(name);
             session.publish(name, session.published(successor(name)));
         }

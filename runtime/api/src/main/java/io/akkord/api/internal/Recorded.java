@@ -1,0 +1,39 @@
+package io.akkord.api.internal;
+
+import io.akkord.api.CurrentSession;
+import io.akkord.api.Session;
+import java.util.function.Supplier;
+
+/**
+ * Lets a collection do in the calling thread what would differ when the current task is replayed, such as listing files or
+ * inventing a name. Outside of a task, nothing is recorded.
+ */
+public final class Recorded {
+
+    private Recorded() {}
+
+    /**
+     * Returns a value that a replay of the current task gets again without asking the supplier.
+     *
+     * @param subject what the value is, as in "the images in /photos"; values of one subject are matched in their order
+     * @param fresh must make no call through the task's session
+     * @see RuntimeSession#recorded
+     */
+    public static <T> T value(String subject, Supplier<T> fresh) {
+        return CurrentSession.isBound() ? RuntimeSession.of(Session.current()).recorded(subject, fresh) : fresh.get();
+    }
+
+    /** Returns a unique name for a graph, which is the same in a replay. */
+    public static String name(String prefix) {
+        return prefix + value("the name " + prefix, Surroundings::uniqueId);
+    }
+
+    /**
+     * Returns whether this thread runs a task in which a collection may make other calls than it did in the releases.
+     *
+     * @see RuntimeSession#hasReplayableCollections
+     */
+    public static boolean mayChangeCalls() {
+        return CurrentSession.isBound() && RuntimeSession.of(Session.current()).hasReplayableCollections();
+    }
+}

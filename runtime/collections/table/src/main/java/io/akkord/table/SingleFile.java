@@ -1,0 +1,90 @@
+package io.akkord.table;
+
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.Redaction;
+import io.akkord.storage.Compression;
+import io.akkord.storage.Storage;
+import io.akkord.storage.TableFormats;
+import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/** One file that the calling thread writes, compressed as its name says. */
+record SingleFile(String url, boolean overwrites) {
+
+    interface Access<T> {
+        T run() throws IOException;
+    }
+
+    /** Returns true, or throws the reason why the file may not be written. */
+    boolean requireWritable() {
+        Storage storage = Storage.unguarded();
+        return reporting(() -> {
+            TableFormats.whyNotWrite(storage, url).ifPresent(why -> {
+                throw new TableException(why);
+            });
+            if (!overwrites && storage.find(url).isPresent()) {
+                throw exists();
+            }
+            return true;
+        });
+    }
+
+    void write(Storage.Content content) {
+        if (!reporting(() -> create(compressed(content)))) {
+            throw exists();
+        }
+    }
+
+    /** Writes the file unless an earlier attempt of the current task has, which may have ended before it could record that. */
+    void writeOnce(Storage.Content content) {
+        Storage.Content bytes = compressed(content);
+        if (!Recorded.value("the writing of " + url, () -> reporting(() -> create(bytes) || holds(bytes)))) {
+            throw exists();
+        }
+    }
+
+    private boolean create(Storage.Content bytes) throws IOException {
+        if (!overwrites) {
+            return Storage.unguarded().createIfAbsent(url, bytes);
+        }
+        Storage.unguarded().write(url, bytes);
+        return true;
+    }
+
+    private boolean holds(Storage.Content bytes) throws IOException {
+        Storage storage = Storage.unguarded();
+        try (InputStream stored = storage.open(storage.stat(url))) {
+            return checksum(stored::transferTo) == checksum(bytes);
+        }
+    }
+
+    private static long checksum(Storage.Content bytes) throws IOException {
+        CRC32C checksum = new CRC32C();
+        bytes.writeTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+        return checksum.getValue();
+    }
+
+    private Storage.Content compressed(Storage.Content content) {
+        return out -> {
+            try (OutputStream compressed = Compression.ofName(url).compress(out)) {
+                content.writeTo(compressed);
+            }
+        };
+    }
+
+    <T> T reporting(Access<T> access) {
+        try {
+            return access.run();
+        } catch (IOException e) {
+            throw new TableException(Redaction.message(url) + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    private TableException exists() {
+        return new TableException(Redaction.message(url) + " exists; choose another name, or call overwrite()");
+    }
+}
