@@ -47,7 +47,7 @@ final class BeanForm {
         BeanForm form = new BeanForm(type);
         boolean isOfLibrary = StableNames.isOfLibrary(type);
         return (out, value) -> {
-            byte[] fields = form.encode(value);
+            byte[] fields = form.encode(out, value);
             if (fields == null) {
                 FieldForm.of(type).write(out, value);
                 return;
@@ -63,7 +63,7 @@ final class BeanForm {
     }
 
     /** The fields as Jackson writes them; null if it would not bring them back. */
-    private byte @Nullable [] encode(Object value) {
+    private byte @Nullable [] encode(ValueWriter out, Object value) {
         if (isUnknown) {
             return null;
         }
@@ -72,7 +72,7 @@ final class BeanForm {
             if (isPlain && comesBack && FieldForm.of(type).hasDeclaredElements(value)) {
                 return fields;
             }
-            if (!SameState.of(value, Cbor.of(type).readValue(fields, type))) {
+            if (!new SameState(out).of(value, Cbor.of(type).readValue(fields, type))) {
                 return null;
             }
             comesBack = true;

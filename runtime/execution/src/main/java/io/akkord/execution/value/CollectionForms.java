@@ -1,5 +1,8 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.value.rules.CaseInsensitiveMap;
+import io.akkord.execution.value.rules.CollectionRules;
+import io.akkord.execution.value.rules.Rule;
 import io.akkord.execution.value.shared.SharedMap;
 import io.akkord.execution.value.shared.SharedSet;
 import io.akkord.execution.value.type.Unencodable;
@@ -17,12 +20,15 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists, sets and maps by what their interfaces promise. Those whose order is that of a hash table are written in the
@@ -61,7 +67,102 @@ final class CollectionForms {
             return readInto(in, count, new LinkedHashMap<>(capacity(count)));
         });
         table.add(Tags.SORTED_MAP, in -> readInto(in, in.count(), new TreeMap<>()));
+        addRules(table);
         addOptionals(table);
+    }
+
+    private static void addRules(Forms.Table table) {
+        table.add(Tags.CASE_INSENSITIVE_MAP, in -> {
+            CaseInsensitiveMap map = new CaseInsensitiveMap(in.oneByte() != 0);
+            return readInto(in, in.count(), map);
+        });
+        table.add(Tags.CASE_INSENSITIVE_SET, in -> readInto(in, in.count(), CaseInsensitiveMap.newSet()));
+        table.add(Tags.ACCESS_ORDERED_MAP, in -> {
+            int count = in.count();
+            return readInto(in, count, new LinkedHashMap<>(capacity(count), 0.75f, true));
+        });
+        table.add(Tags.PROPERTIES, in -> {
+            Properties defaults = new Properties();
+            readInto(in, in.count(), defaults);
+            return readInto(in, in.count(), new Properties(defaults));
+        });
+    }
+
+    /** Keeps or refuses the {@link Rule} of a collection. Graphs of older cluster versions get the plain form and a warning. */
+    static Form withRules(Class<?> type, Form plain) {
+        if (CollectionRules.isPlain(type)) {
+            return plain;
+        }
+        AtomicBoolean hasWarned = new AtomicBoolean();
+        return (out, value) -> {
+            // A map that is too large is found out before it is cloned.
+            out.expectValues(value instanceof Map<?, ?> map ? map.size() : 0);
+            Rule rule = CollectionRules.of(value);
+            if (out.keepsRules() && writeRule(out, rule, value)) {
+                return;
+            }
+            if (!rule.text().isEmpty() && !hasWarned.getAndSet(true)) {
+                LoggerFactory.getLogger(ValueCodec.class)
+                        .warn(
+                                "A {} may arrive changed, because {}, which is not encoded. {}",
+                                type.getName(),
+                                rule.text(),
+                                out.keepsRules()
+                                        ? "Pass a standard collection to confirm that its readers do not depend on that."
+                                        : "Graphs that are submitted at cluster version 4 or later keep or refuse such rules.");
+            }
+            plain.write(out, value);
+        };
+    }
+
+    /** Returns false if the plain form is to be written. */
+    private static boolean writeRule(ValueWriter out, Rule rule, Object value) {
+        switch (rule.kind()) {
+            case NONE, DOUBTFUL -> {
+                return false;
+            }
+            case IGNORES_CASE, LOWERS_CASE -> writeIgnoringCase(out, rule, value);
+            case ACCESS_ORDER -> {
+                out.oneByte(Tags.ACCESS_ORDERED_MAP);
+                writeEntries(out, entries(out, value));
+            }
+            case PROPERTIES, DEFAULTS -> {
+                out.oneByte(Tags.PROPERTIES);
+                writeByKeys(out, CollectionRules.defaultsOf((Properties) value));
+                writeByKeys(out, value);
+            }
+            case UNSUPPORTED -> throw refusal(value, rule.text());
+        }
+        return true;
+    }
+
+    private static void writeIgnoringCase(ValueWriter out, Rule rule, Object value) {
+        boolean lowersKeys = rule.kind() == Rule.Kind.LOWERS_CASE;
+        if (!CaseInsensitiveMap.areDistinct(value instanceof Map<?, ?> map ? map.keySet() : (Set<?>) value)) {
+            throw refusal(value, "it ignores case by the rules of a particular language");
+        }
+        if (value instanceof Map<?, ?>) {
+            out.oneByte(Tags.CASE_INSENSITIVE_MAP);
+            out.oneByte(lowersKeys ? 1 : 0);
+            writeEntries(out, entries(out, value));
+        } else {
+            out.oneByte(Tags.CASE_INSENSITIVE_SET);
+            writeElements(out, elements(out, value));
+        }
+    }
+
+    private static void writeByKeys(ValueWriter out, Object map) {
+        Map.Entry<?, ?>[] entries = entries(out, map);
+        KeyOrder.arrange(out, KeyOrder.Kind.HASHES, entries, Map.Entry::getKey);
+        writeEntries(out, entries);
+    }
+
+    private static Unencodable refusal(Object collection, String rule) {
+        String standard = collection instanceof Set<?>
+                ? "a LinkedHashSet"
+                : collection instanceof List<?> ? "an ArrayList" : "a LinkedHashMap";
+        return new Unencodable(collection.getClass().getName() + " cannot be encoded, because " + rule
+                + ", which its copy would not do; copy its contents into " + standard);
     }
 
     private static void addOptionals(Forms.Table table) {
@@ -106,7 +207,7 @@ final class CollectionForms {
         return (out, value) -> {
             @Nullable Object[] elements = elements(out, value);
             KeyOrder.Kind order = KeyOrder.of((Set<?>) value);
-            KeyOrder.arrange(order, elements, element -> element);
+            KeyOrder.arrange(out, order, elements, element -> element);
             out.oneByte(order == KeyOrder.Kind.HASHES ? Tags.SET : Tags.LINKED_SET);
             writeElements(out, elements);
         };
@@ -122,7 +223,7 @@ final class CollectionForms {
         return (out, value) -> {
             Map.Entry<?, ?>[] entries = entries(out, value);
             KeyOrder.Kind order = KeyOrder.of((Map<?, ?>) value);
-            KeyOrder.arrange(order, entries, Map.Entry::getKey);
+            KeyOrder.arrange(out, order, entries, Map.Entry::getKey);
             out.oneByte(order == KeyOrder.Kind.HASHES ? Tags.MAP : Tags.LINKED_MAP);
             writeEntries(out, entries);
         };
@@ -176,8 +277,18 @@ final class CollectionForms {
     }
 
     private static Set<@Nullable Object> readInto(ValueReader in, int count, Set<@Nullable Object> set) {
+        int backReferences = in.backReferences();
         for (int i = 0; i < count; i++) {
             set.add(in.value());
+        }
+        if (in.backReferences() != backReferences) {
+            // The hash of an element may depend on an enclosing object whose fields are not set yet.
+            in.afterFields(() -> {
+                List<@Nullable Object> elements = new ArrayList<>(set);
+                set.clear();
+                set.addAll(elements);
+                in.requireComplete(count, set.size());
+            });
         }
         in.requireDistinct(count, set.size());
         return set;
@@ -185,9 +296,18 @@ final class CollectionForms {
 
     private static Map<@Nullable Object, @Nullable Object> readInto(
             ValueReader in, int count, Map<@Nullable Object, @Nullable Object> map) {
+        int backReferences = in.backReferences();
         for (int i = 0; i < count; i++) {
             Object key = in.value();
             map.put(key, in.value());
+        }
+        if (in.backReferences() != backReferences) {
+            in.afterFields(() -> {
+                Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>(map);
+                map.clear();
+                map.putAll(entries);
+                in.requireComplete(count, map.size());
+            });
         }
         in.requireDistinct(count, map.size());
         return map;

@@ -54,8 +54,9 @@ public final class Copies {
         if (type == LinkedHashSet.class && Immutability.ofAll((Collection<?>) value)) {
             return new LinkedHashSet<>((Collection<?>) value);
         }
+        // Only a clone keeps the order by access.
         return type == LinkedHashMap.class && areImmutable((Map<?, ?>) value)
-                ? new LinkedHashMap<>((Map<?, ?>) value)
+                ? ((LinkedHashMap<?, ?>) value).clone()
                 : null;
     }
 

@@ -6,6 +6,7 @@ import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.layout.Migration;
 import io.akkord.execution.value.layout.StoredType;
+import io.akkord.execution.value.rules.CollectionRules;
 import io.akkord.execution.value.type.CollectionCoercion;
 import io.akkord.execution.value.type.Instances;
 import io.akkord.execution.value.type.UndecodableException;
@@ -44,6 +45,7 @@ final class FieldForm {
     private final List<Field> fields;
     private final MethodHandle[] getters;
     private final MethodHandle[] setters;
+    private final boolean[] refersBack;
     private final Instances instances;
     /** Of lists that are declared with a scalar type, that type. */
     private final @Nullable Class<?>[] elements;
@@ -57,10 +59,12 @@ final class FieldForm {
         this.fields = fields(type);
         this.getters = new MethodHandle[fields.size()];
         this.setters = new MethodHandle[fields.size()];
+        this.refersBack = new boolean[fields.size()];
         MethodHandles.Lookup lookup = MethodHandles.lookup();
         try {
             for (int i = 0; i < getters.length; i++) {
                 fields.get(i).setAccessible(true);
+                refersBack[i] = BeanTypes.isBackReference(fields.get(i));
                 getters[i] = lookup.unreflectGetter(fields.get(i)).asType(GETTER);
                 setters[i] = lookup.unreflectSetter(fields.get(i)).asType(SETTER);
             }
@@ -100,14 +104,24 @@ final class FieldForm {
         out.oneByte(Tags.FIELDS);
         out.type(type, described);
         out.fixedInt(members.shape());
+        out.beginFields(value);
         for (int i = 0; i < getters.length; i++) {
             try {
-                Forms.write(out, get(i, value));
+                Object member = get(i, value);
+                if (!refersBack[i] || !out.backReference(member)) {
+                    Forms.write(out, member);
+                }
             } catch (Unencodable refused) {
                 throw refused.below("." + fields.get(i).getName());
             }
         }
+        out.endFields();
         out.leave(members);
+    }
+
+    /** Whether a field is declared to refer to an object that contains its own. */
+    boolean refersBack(int field) {
+        return refersBack[field];
     }
 
     /** Of all objects of the class; in the order of their writing. */
@@ -124,11 +138,14 @@ final class FieldForm {
         }
     }
 
-    /** Whether the lists of an object hold what they are declared with, which Java does not see to. */
+    /** Whether the lists of an object have no rules, and hold what they are declared with, which Java does not see to. */
     boolean hasDeclaredElements(Object value) {
         for (int i = 0; i < elements.length; i++) {
             Class<?> element = elements[i];
             if (element != null && get(i, value) instanceof List<?> list) {
+                if (!CollectionRules.isPlain(list.getClass())) {
+                    return false;
+                }
                 for (Object each : list) {
                     if (each != null && each.getClass() != element) {
                         return false;
@@ -152,26 +169,30 @@ final class FieldForm {
         }
         FieldForm form = of(type);
         Migration migration = in.migration(stored, form.members, shape);
-        return migration == null ? form.readFields(in) : form.migrate(migration, in.members(migration));
-    }
-
-    private Object readFields(ValueReader in) {
-        Object made = instances.next();
-        for (int i = 0; i < setters.length; i++) {
-            set(i, made, CollectionCoercion.fit(fields.get(i).getType(), in.member(members), places, i));
+        Object made = form.instances.next();
+        in.beginFields(made);
+        if (migration == null) {
+            form.readFields(in, made);
+        } else {
+            form.migrate(migration, in.members(migration), made);
         }
+        in.endFields();
         return made;
     }
 
+    private void readFields(ValueReader in, Object made) {
+        for (int i = 0; i < setters.length; i++) {
+            set(i, made, CollectionCoercion.fit(fields.get(i).getType(), in.member(members), places, i));
+        }
+    }
+
     /** A new field keeps what the constructor has given it. */
-    private Object migrate(Migration migration, @Nullable Object[] values) {
-        Object made = instances.next();
+    private void migrate(Migration migration, @Nullable Object[] values, Object made) {
         for (int i = 0; i < setters.length; i++) {
             if (!migration.isGained(i) || get(i, made) == null) {
                 set(i, made, values[i]);
             }
         }
-        return made;
     }
 
     private void set(int field, Object made, @Nullable Object value) {

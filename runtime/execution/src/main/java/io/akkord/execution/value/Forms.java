@@ -80,6 +80,7 @@ final class Forms {
         TABLE.add(Tags.RECORD, RecordForm::read);
         TABLE.add(Tags.BEAN, BeanForm::read);
         TABLE.add(Tags.FIELDS, FieldForm::read);
+        TABLE.add(Tags.BACK_REFERENCE, ValueReader::backReference);
         TABLE.add(Tags.SINGLETON, SingletonForm::read);
         TABLE.add(Tags.PORTABLE, Portable.class, ValueWriter::function, in -> Portable.named(in.bytes()));
     }
@@ -144,13 +145,13 @@ final class Forms {
             return ObjectArrayForm.of(type);
         }
         if (List.class.isAssignableFrom(type)) {
-            return CollectionForms.list();
+            return CollectionForms.withRules(type, CollectionForms.list());
         }
         if (Set.class.isAssignableFrom(type)) {
-            return CollectionForms.set(type);
+            return CollectionForms.withRules(type, CollectionForms.set(type));
         }
         if (Map.class.isAssignableFrom(type) && !IdentityHashMap.class.isAssignableFrom(type)) {
-            return CollectionForms.map(type);
+            return CollectionForms.withRules(type, CollectionForms.map(type));
         }
         Form rare = Rare.TABLE.byClass.get(type);
         if (rare != null) {
@@ -170,6 +171,6 @@ final class Forms {
                 .<Form>map(reason -> (out, value) -> {
                     throw new Unencodable(reason);
                 })
-                .orElseGet(() -> BeanForm.form(type));
+                .orElseGet(() -> CollectionForms.withRules(type, BeanForm.form(type)));
     }
 }

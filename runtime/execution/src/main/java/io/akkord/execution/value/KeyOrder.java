@@ -50,9 +50,10 @@ final class KeyOrder {
     }
 
     /** Gives elements, or entries by their keys, the same order in every process. */
-    static <T> void arrange(Kind kind, @Nullable T[] elements, Function<T, ? extends @Nullable Object> key) {
+    static <T> void arrange(
+            ValueWriter out, Kind kind, @Nullable T[] elements, Function<T, ? extends @Nullable Object> key) {
         if (kind == Kind.HASHES) {
-            sort(elements, key);
+            sort(out, elements, key);
         } else if (kind == Kind.CONSTANTS) {
             Arrays.sort(elements, Comparator.comparingInt(element -> ((Enum<?>) key.apply(element)).ordinal()));
         }
@@ -97,7 +98,7 @@ final class KeyOrder {
                 : Kind.HASHES;
     }
 
-    private static <T> void sort(@Nullable T[] elements, Function<T, ? extends @Nullable Object> key) {
+    private static <T> void sort(ValueWriter out, @Nullable T[] elements, Function<T, ? extends @Nullable Object> key) {
         if (elements.length < 2) {
             return;
         }
@@ -108,7 +109,7 @@ final class KeyOrder {
         }
         List<Encoded<T>> encoded = new ArrayList<>(elements.length);
         for (T element : elements) {
-            encoded.add(new Encoded<>(element, encode(key.apply(element))));
+            encoded.add(new Encoded<>(element, encode(out.forKey(), key.apply(element))));
         }
         encoded.sort((a, b) -> Arrays.compareUnsigned(a.key(), b.key()));
         for (int i = 0; i < elements.length; i++) {
@@ -132,8 +133,7 @@ final class KeyOrder {
         return (a, b) -> ((Comparable<Object>) a).compareTo(b);
     }
 
-    private static byte[] encode(@Nullable Object key) {
-        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+    private static byte[] encode(ValueWriter out, @Nullable Object key) {
         try {
             Forms.write(out, key);
         } catch (Unencodable refused) {

@@ -1,5 +1,9 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.rules.CollectionRules;
+import io.akkord.execution.value.rules.Rule;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -10,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SameState {
 
-    private SameState() {}
+    private final ValueWriter writer;
 
-    static boolean of(@Nullable Object given, @Nullable Object decoded) {
+    /** @param writer that of the enclosing value */
+    SameState(ValueWriter writer) {
+        this.writer = writer;
+    }
+
+    boolean of(@Nullable Object given, @Nullable Object decoded) {
         if (given == decoded) {
             return true;
         }
         if (given == null || decoded == null) {
             return false;
         }
+        if (writer.keepsRules() && !sameRule(given, decoded)) {
+            return false;
+        }
         if (given instanceof List<?> list) {
-            return decoded instanceof List<?> other && inOrder(list, other, SameState::of);
+            return decoded instanceof List<?> other && inOrder(list, other, this::of);
         }
         if (given instanceof Set<?> set) {
             return decoded instanceof Set<?> other && sameSet(set, other);
@@ -39,9 +52,33 @@ final class SameState {
         return given.getClass() == decoded.getClass() && sameOfClass(given, decoded);
     }
 
-    private static boolean sameOfClass(Object given, Object decoded) {
+    /** Jackson makes the declared class with its default constructor, which restores a rule only if the rule is all in its code. */
+    private static boolean sameRule(Object given, Object decoded) {
+        if (isSorted(given) && !isSorted(decoded)) {
+            return false;
+        }
+        Rule rule = CollectionRules.of(given);
+        return rule.kind() == Rule.Kind.NONE
+                || rule.kind() == Rule.Kind.DOUBTFUL
+                || (given.getClass() == decoded.getClass()
+                        && rule.equals(CollectionRules.of(decoded))
+                        && (rule.kind() != Rule.Kind.UNSUPPORTED || isSubclassWithoutFields(given.getClass())));
+    }
+
+    private static boolean isSorted(Object collection) {
+        return collection instanceof SortedMap<?, ?> || collection instanceof SortedSet<?>;
+    }
+
+    private static boolean isSubclassWithoutFields(Class<?> type) {
+        return !RefusedClasses.isJdk(type)
+                && Stream.<Class<?>>iterate(type, each -> !RefusedClasses.isJdk(each), Class::getSuperclass)
+                        .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+                        .allMatch(field -> Modifier.isStatic(field.getModifiers()));
+    }
+
+    private boolean sameOfClass(Object given, Object decoded) {
         if (given instanceof Object[] array) {
-            return inOrder(Arrays.asList(array), Arrays.asList((Object[]) decoded), SameState::of);
+            return inOrder(Arrays.asList(array), Arrays.asList((Object[]) decoded), this::of);
         }
         if (given instanceof Optional<?> optional) {
             return of(optional.orElse(null), ((Optional<?>) decoded).orElse(null));
@@ -52,7 +89,9 @@ final class SameState {
         if (BeanForm.isOfFields(given.getClass())) {
             FieldForm form = FieldForm.of(given.getClass());
             for (int i = 0; i < form.count(); i++) {
-                if (!of(form.get(i, given), form.get(i, decoded))) {
+                Object member = form.get(i, given);
+                // Following a back reference would never end.
+                if ((member != null && form.refersBack(i)) || !of(member, form.get(i, decoded))) {
                     return false;
                 }
             }
@@ -61,8 +100,8 @@ final class SameState {
         return Arrays.equals(bytes(given), bytes(decoded));
     }
 
-    private static byte[] bytes(Object value) {
-        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+    private byte[] bytes(Object value) {
+        ValueWriter out = writer.forComparison();
         Forms.write(out, value);
         return out.toBytes();
     }
@@ -78,16 +117,16 @@ final class SameState {
         return !other.hasNext();
     }
 
-    private static boolean sameSet(Set<?> given, Set<?> decoded) {
+    private boolean sameSet(Set<?> given, Set<?> decoded) {
         if (KeyOrder.of(given) == KeyOrder.Kind.HASHES) {
             // Jackson writes several in the order of their table, which differs between equal sets.
-            return given.size() < 2 && inOrder(given, decoded, SameState::of);
+            return given.size() < 2 && inOrder(given, decoded, this::of);
         }
         return !(given instanceof SortedSet<?> sorted && sorted.comparator() != null)
-                && inOrder(given, decoded, SameState::of);
+                && inOrder(given, decoded, this::of);
     }
 
-    private static boolean sameMap(Map<?, ?> given, Map<?, ?> decoded) {
+    private boolean sameMap(Map<?, ?> given, Map<?, ?> decoded) {
         if (KeyOrder.of(given) == KeyOrder.Kind.HASHES) {
             return given.size() == decoded.size()
                     && Immutability.ofAll(given.keySet())

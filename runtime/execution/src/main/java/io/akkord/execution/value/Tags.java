@@ -71,6 +71,15 @@ final class Tags {
     /** Stands before a part with a large blob in it, or one too large for an array, which is best decoded as it arrives. */
     static final int WITH_BLOBS = 55;
 
+    // The following five are written from cluster version 4 on.
+    static final int CASE_INSENSITIVE_MAP = 59;
+    static final int CASE_INSENSITIVE_SET = 60;
+    static final int ACCESS_ORDERED_MAP = 61;
+    static final int PROPERTIES = 62;
+
+    /** An object whose fields are being read, by the number of such objects inside it. */
+    static final int BACK_REFERENCE = 63;
+
     static final int INSTANT = 64;
     static final int DURATION = 65;
     static final int LOCAL_DATE = 66;

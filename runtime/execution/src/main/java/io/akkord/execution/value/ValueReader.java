@@ -19,8 +19,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -63,6 +65,12 @@ final class ValueReader {
 
     private boolean isState;
     private boolean hasMigrated;
+
+    /** The objects whose fields are being read, the outermost first. */
+    private @Nullable List<Object> owners;
+
+    private List<Runnable> afterFields = List.of();
+    private int backReferences;
 
     /** Not null while objects are read without their classes. */
     private @Nullable MemberFilter classless;
@@ -218,6 +226,53 @@ final class ValueReader {
         if (present != stored && (hasMigrated || classless != null)) {
             throw new UndecodableException("a set or map had " + stored + " keys, and only " + present
                     + " differ with the classes of this node; restore the members that distinguished them");
+        }
+    }
+
+    /** The fields of this object follow, until {@link #endFields}. */
+    void beginFields(Object owner) {
+        owners = owners == null ? new ArrayList<>(4) : owners;
+        owners.add(owner);
+    }
+
+    void endFields() {
+        Objects.requireNonNull(owners).remove(owners.size() - 1);
+        if (owners.isEmpty() && !afterFields.isEmpty()) {
+            afterFields.forEach(Runnable::run);
+            afterFields = List.of();
+        }
+    }
+
+    /** Returns the enclosing object that a field refers to, or null for an object without its class. */
+    @Nullable
+    Object backReference() {
+        long inside = unsigned();
+        if (classless != null) {
+            return null;
+        }
+        if (owners == null || inside < 0 || inside >= owners.size()) {
+            throw damaged("a back reference has no enclosing object");
+        }
+        backReferences++;
+        return owners.get(owners.size() - 1 - (int) inside);
+    }
+
+    /** Returns how many back references it has read. */
+    int backReferences() {
+        return backReferences;
+    }
+
+    /** Runs an action when all objects that a back reference can refer to have their fields. */
+    void afterFields(Runnable action) {
+        afterFields = afterFields.isEmpty() ? new ArrayList<>() : afterFields;
+        afterFields.add(action);
+    }
+
+    /** Refuses a set or map whose keys seemed equal while the objects that they refer back to were incomplete. */
+    void requireComplete(int stored, int present) {
+        if (present != stored) {
+            throw new UndecodableException("a set or map had " + stored + " keys, and only " + present
+                    + " differ without their back references; do not use these in equals");
         }
     }
 

@@ -3,6 +3,7 @@ package io.akkord.execution.value;
 import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
@@ -14,6 +15,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,11 @@ final class ValueWriter implements ByteSink {
     private int depth;
     private Layouts layouts = Layouts.NOWHERE;
     private int clusterVersion = ClusterVersion.NEWEST;
+    private boolean keepsRules = true;
+
+    /** The objects whose fields are being written, the outermost first. */
+    private @Nullable List<Object> owners;
+
     private @Nullable List<Layout> described;
     private int libraryDepth;
 
@@ -89,7 +96,52 @@ final class ValueWriter implements ByteSink {
 
     ValueWriter forCluster(int version) {
         clusterVersion = version;
+        keepsRules = ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(version);
         return this;
+    }
+
+    /** Whether it writes the rules of collections and back references, which the releases cannot read. */
+    boolean keepsRules() {
+        return keepsRules;
+    }
+
+    /** Returns a new writer for a part of this value, whose bytes are only compared. */
+    ValueWriter forComparison() {
+        ValueWriter part = keeping(Integer.MAX_VALUE);
+        part.keepsRules = keepsRules;
+        part.owners = owners == null || owners.isEmpty() ? null : new ArrayList<>(owners);
+        return part;
+    }
+
+    /** Like {@link #forComparison}, for a key that is written here afterwards. A cycle through keys thus meets the limit of the depth. */
+    ValueWriter forKey() {
+        ValueWriter key = forComparison();
+        key.depth = depth;
+        return key;
+    }
+
+    /** The fields of this object follow, until {@link #endFields}. */
+    void beginFields(Object owner) {
+        owners = owners == null ? new ArrayList<>(4) : owners;
+        owners.add(owner);
+    }
+
+    void endFields() {
+        Objects.requireNonNull(owners).remove(owners.size() - 1);
+    }
+
+    /** Writes a reference if the fields of this very object are being written, and returns whether they are. */
+    @SuppressWarnings("ReferenceEquality") // An equal object is not the enclosing one.
+    boolean backReference(@Nullable Object value) {
+        List<Object> open = keepsRules && owners != null ? owners : List.of();
+        for (int inside = 0; inside < open.size(); inside++) {
+            if (open.get(open.size() - 1 - inside) == value) {
+                oneByte(Tags.BACK_REFERENCE);
+                unsigned(inside);
+                return true;
+            }
+        }
+        return false;
     }
 
     int clusterVersion() {
@@ -182,7 +234,7 @@ final class ValueWriter implements ByteSink {
     /** Writes a value into a new writer, so that it can be read without what stands before it here. */
     ValueWriter apart(@Nullable Object value, ValueWriter own) {
         own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
-        own.clusterVersion = clusterVersion;
+        own.forCluster(clusterVersion);
         own.depth = depth;
         own.refused = refused;
         Forms.write(own, value);
@@ -196,7 +248,8 @@ final class ValueWriter implements ByteSink {
     void enter() {
         if (++depth > MAX_DEPTH) {
             throw new Unencodable(
-                    "values are nested more than " + MAX_DEPTH + " deep, or contain themselves; pass a flatter value");
+                    "values are nested more than " + MAX_DEPTH
+                            + " deep, or contain themselves; pass a flatter value, or annotate a field that refers to its owner with @JsonBackReference");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.value.bean;
 
+import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.lang.reflect.AnnotatedElement;
@@ -82,6 +83,14 @@ public final class BeanTypes {
                 && !field.isSynthetic()
                 && (ignored == null || !ignored.value())
                 && (names == null || !Arrays.asList(names.value()).contains(field.getName()));
+    }
+
+    /** Whether the field or its getter or setter has Jackson's annotation for a reference to the object that contains its own. */
+    public static boolean isBackReference(Field field) {
+        return field.isAnnotationPresent(JsonBackReference.class)
+                || Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
+                        .anyMatch(method -> method.isAnnotationPresent(JsonBackReference.class)
+                                && method.getName().replaceFirst("^[gs]et", "").equalsIgnoreCase(field.getName()));
     }
 
     /**

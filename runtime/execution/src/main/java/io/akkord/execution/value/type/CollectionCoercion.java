@@ -51,7 +51,11 @@ public final class CollectionCoercion {
         collection(TreeSet.class, TreeSet::new);
         collection(SortedSet.class, TreeSet::new);
         collection(NavigableSet.class, TreeSet::new);
-        collection(ConcurrentSkipListSet.class, ConcurrentSkipListSet::new);
+        collection(
+                ConcurrentSkipListSet.class,
+                elements -> elements instanceof SortedSet<Object> sorted
+                        ? new ConcurrentSkipListSet<>(sorted)
+                        : new ConcurrentSkipListSet<>(elements));
         collection(CopyOnWriteArraySet.class, CopyOnWriteArraySet::new);
         collection(EnumSet.class, CollectionCoercion::enumSet);
         map(HashMap.class, HashMap::new);
@@ -60,8 +64,16 @@ public final class CollectionCoercion {
         map(SortedMap.class, TreeMap::new);
         map(NavigableMap.class, TreeMap::new);
         map(ConcurrentHashMap.class, ConcurrentHashMap::new);
-        map(ConcurrentMap.class, ConcurrentHashMap::new);
-        map(ConcurrentSkipListMap.class, ConcurrentSkipListMap::new);
+        map(
+                ConcurrentMap.class,
+                entries -> entries instanceof SortedMap<Object, Object> sorted
+                        ? new ConcurrentSkipListMap<>(sorted)
+                        : new ConcurrentHashMap<>(entries));
+        map(
+                ConcurrentSkipListMap.class,
+                entries -> entries instanceof SortedMap<Object, Object> sorted
+                        ? new ConcurrentSkipListMap<>(sorted)
+                        : new ConcurrentSkipListMap<>(entries));
         map(EnumMap.class, CollectionCoercion::enumMap);
     }
 

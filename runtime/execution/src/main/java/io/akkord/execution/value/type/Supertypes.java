@@ -11,7 +11,12 @@ public final class Supertypes {
 
     /** The name of the value's class, and behind it those of all that this extends. */
     public static List<String> of(Object value) {
-        return from(value.getClass()).map(Class::getName).distinct().toList();
+        return ofClass(value.getClass());
+    }
+
+    /** Like {@link #of}, for a class. */
+    public static List<String> ofClass(Class<?> type) {
+        return from(type).map(Class::getName).distinct().toList();
     }
 
     private static Stream<Class<?>> from(Class<?> type) {
