@@ -76,6 +76,7 @@ class CollectionsInWorkflowsTest {
         LARGE_IMAGE(48),
         IMAGE_DATASET(1),
         SAVED_MODEL(20),
+        PREDICTION(20),
         PAUSED_STREAM(21),
         REWOUND_STREAM(1),
         DELETED_STREAM(42),
@@ -252,6 +253,13 @@ class CollectionsInWorkflowsTest {
                 Models.save(session.compute(LogisticRegression.ofCost(1).fit(data)), out);
                 data.delete(session);
                 yield Inference.of(session, Models.load(out)).predict(churn).count();
+            }
+            case PREDICTION -> {
+                Table churn = Tables.in(session).csv(in);
+                Dataset data = Datasets.in(session).of(churn).features("months").classes("outcome");
+                yield Inference.of(session, LogisticRegression.ofCost(1).fit(data))
+                        .predict(churn)
+                        .count();
             }
             case PAUSED_STREAM -> {
                 StreamHandle copy = Streams.in(session).text(Folder.of(in)).start("copy", JsonFiles.in(out));

@@ -3,6 +3,7 @@ package io.akkord.learn;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
@@ -82,7 +83,11 @@ public final class Inference {
         String key = model.key().orElse(KEY);
         Task<Model> kept =
                 model.kind() == Task.Kind.LITERAL ? model : model.withKey(key).checkpointed();
-        GraphHandle<Signature> graph = session.submit(kept.map(Signature::of));
+        Task<Signature> describing = kept.map(Signature::of);
+        // In a task, unnamed work joins the task's own graph, from which it could not be read as a result.
+        GraphHandle<Signature> graph = Recorded.mayChangeCalls()
+                ? session.submit(Recorded.name("model-"), describing)
+                : session.submit(describing);
         Signature signature = graph.await();
         Task<Model> stored = kept == model ? model : Task.of(graph.id(), key, Model.class);
         return new Inference(session, stored, signature.layout(), signature.target(), false);
