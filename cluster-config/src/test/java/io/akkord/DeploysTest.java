@@ -61,13 +61,18 @@ class DeploysTest {
               static String book(Payment payment, boolean go) { return "booked " + payment; }
               static String edited(boolean go) { return [["old"|"new"]]; }
             }
+            class Shop { [[|} class Store {]] @Step("pay") static void [[pay|collect]](String item) { Steps.ledger.add([["pay "|"collect "]] + item); }
+            @Workflow("shop") static String [[sell|serve]](String item) { [[|System.out.flush();]]
+                Session.current().compute(Task.run([[Shop::pay|Store::collect]], item)); Session.current().compute(Task.awaiting("go", Boolean.class));
+                Session.current().compute(Task.run([[Shop::pay|Store::collect]], "tip")); return [["sold"|"served"]]; } }
             public class Deployed implements java.util.function.BiFunction<Session, String, Object> {
               public Deployed(List<String> ledger) { Steps.ledger = ledger; }
               public Object apply(Session akkord, String name) {
                 Task<Boolean> go = Task.awaiting("go", Boolean.class);
                 return switch (name) {
                   case "saga" -> akkord.submit(name, Task.call(Steps::saga, new Order("tea"[[|, null]])).impure());
-                  case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
+                  case "declared" -> akkord.submit(name, Task.call([[Shop::sell|Store::serve]], "cake"));
+                        case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
                   case "lambda", "fixed-1", "fixed-2" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
                   case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
                   default -> akkord.submit(name, go.map(Steps::edited));
@@ -128,14 +133,16 @@ class DeploysTest {
         ClassLoader first = compile(1);
         ClassLoader second = compile(2);
         run(first, "wait", service -> {
-            List.of("saga", "retyped", "lambda", "fixed-1", "fixed-2", "order-1", "order-2", "later")
+            List.of("saga", "declared", "retyped", "lambda", "fixed-1", "fixed-2", "order-1", "order-2", "later")
                     .forEach(name -> Statuses.awaitMessage(service.submit(name), "go"));
             service.submit("report");
         });
         run(second, "wait", service -> {
             service.submit("saga");
             assertThat(service.go("saga").await()).isEqualTo("Order[item=tea, coupon=null] 51");
-            assertThat(ledger).containsExactly("tea");
+            service.submit("declared");
+            assertThat(service.go("declared").await()).isEqualTo("served");
+            assertThat(ledger).containsExactly("tea", "pay cake", "collect tip");
 
             assertThat(Statuses.awaitMessage(service.go("retyped"), "cannot be decoded"))
                     .contains("\"amount\" of Payment");
@@ -144,7 +151,7 @@ class DeploysTest {
                     .doesNotContain("--accept-changed");
 
             Map.Entry<String, String> successor = advisedSuccessor(service.go("fixed-1"));
-            assertThat(successor.getValue()).isEqualTo("Deployed.java:31");
+            assertThat(successor.getValue()).isEqualTo("Deployed.java:36");
             assertThatThrownBy(() -> Results.await(service.graph("fixed-1")
                             .acceptChanged(Map.of(successor.getKey(), "Deployed.java:1"), "ada")))
                     .hasMessageContaining("Deployed.java:1 is not a possible successor");

@@ -135,8 +135,11 @@ class HandlersTest extends OnVirtualCluster {
 
     @Test
     void aNamedWorkflowWaitsForMendedCodeIfTheResultOfAnEffectCannotBeEncoded() {
-        GraphHandle<String> order = workflow(HandlersTest::paying);
-        pass(60);
+        GraphHandle<String> order = workflow(() -> {
+            inside(after(30));
+            return paying();
+        });
+        restart(false);
         assertThat(messageOf(order)).contains("the effect has happened");
 
         deploy();

@@ -8,6 +8,7 @@ import java.io.File;
 import java.net.URL;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.HierarchicalBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -163,6 +165,20 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
     @Override
     public boolean has(String name) {
         return factory.containsBean(name);
+    }
+
+    /** A bean behind a proxy of its interfaces is known by the class of its target, too. */
+    @Override
+    public List<String> namesOf(Class<?> type) {
+        return Stream.concat(
+                        Arrays.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(factory, type, false, false)),
+                        known.entrySet().stream()
+                                .filter(each -> type.isAssignableFrom(each.getKey()))
+                                .flatMap(each -> each.getValue().stream())
+                                .map(Known::name))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     @Override

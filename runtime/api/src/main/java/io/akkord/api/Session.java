@@ -558,6 +558,31 @@ public interface Session extends AutoCloseable {
                 "only a task can expose a value; call Session.current().expose(...) in its operation");
     }
 
+    /**
+     * Returns whether a workflow takes the new path of a change in its code. The result is false if the workflow passed
+     * this point before the change was deployed, and it is the same in every replay. Keep the old path until those
+     * workflows have ended, and then remove it together with this call.
+     *
+     * <pre>{@code
+     * static int order() {
+     *   Session session = Session.current();
+     *   if (session.patched("fraud-check")) {
+     *     session.compute(Task.call(String::length, "check").effect());
+     *   }
+     *   return session.compute(Task.call(String::length, "charge").effect());
+     * }
+     * }</pre>
+     *
+     * <p>This method corresponds to {@code patched} and {@code getVersion} in Temporal.
+     *
+     * @param change a name for the change. A workflow gets one answer for each name, however often it asks
+     * @throws IllegalStateException if this session is not the {@linkplain #current() session of a running task}
+     */
+    default boolean patched(String change) {
+        throw new IllegalStateException(
+                "only a workflow method has patch marks; call Session.current().patched(...) in it");
+    }
+
     /** Returns the locks, variables, queues and events that are shared across this session's cluster. */
     default Coordination coordination() {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement coordination()");

@@ -2,6 +2,7 @@ package io.akkord.api;
 
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.FormerTask;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a function call whose arguments are values or the results of other tasks. Tasks are lazy and immutable:
@@ -94,7 +96,32 @@ public final class Task<T> {
     }
 
     static <R> Task<R> of(Kind kind, Optional<Operation> operation, List<Task<?>> inputs) {
-        return new Task<>(kind, operation, inputs, Optional.empty(), Optional.empty(), TaskOptions.DEFAULT);
+        return new Task<>(
+                kind,
+                operation,
+                inputs,
+                Optional.empty(),
+                Optional.empty(),
+                marked(kind, operation, TaskOptions.DEFAULT));
+    }
+
+    private static TaskOptions marked(Kind kind, Optional<Operation> operation, TaskOptions options) {
+        Declaration declared =
+                kind == Kind.CALL ? operation.flatMap(Declaration::of).orElse(null) : null;
+        return declared == null ? options : declared.mark(options);
+    }
+
+    private static <R> Task<R> calling(Operation operation, @Nullable Object... arguments) {
+        Task<?>[] inputs = new Task<?>[arguments.length];
+        for (int i = 0; i < inputs.length; i++) {
+            inputs[i] = argument(operation, arguments[i]);
+        }
+        return of(Kind.CALL, Optional.of(operation), List.of(inputs));
+    }
+
+    @SuppressWarnings("NullAway") // a literal refuses null
+    private static Task<?> argument(Operation operation, @Nullable Object value) {
+        return literal(value == null && Declaration.of(operation).isPresent() ? Declaration.Argument.NULL : value);
     }
 
     static Task<?> keyed(String key, Kind kind, Operation operation, List<Task<?>> inputs) {
@@ -131,7 +158,7 @@ public final class Task<T> {
 
     /**
      * Returns a lazy task that calls the operation with the given argument. The operation runs on a worker when a
-     * session computes this task or a task that depends on it. The argument must not be null and is copied at
+     * session computes this task or a task that depends on it. The argument is copied at
      * submission. To pass the result of another task instead, use {@link #map} or {@code combine}.
      *
      * <pre>{@code
@@ -144,93 +171,135 @@ public final class Task<T> {
      * @param operation a method reference or lambda, which must be deterministic unless the task is marked
      *     {@link #impure()} or {@link #effect()}
      * @param a the argument, which Akkord must be able to serialize
-     * @throws IllegalArgumentException if the argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if the argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}; use an {@code Optional} for an absent value
      * @see #withRetry
      */
     public static <A, R> Task<R> call(Operation1<A, R> operation, A a) {
-        return of(Kind.CALL, Optional.of(operation), List.of(literal(a)));
+        return of(Kind.CALL, Optional.of(operation), List.of(argument(operation, a)));
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, R> Task<R> call(Operation2<A, B, R> operation, A a, B b) {
-        return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b)));
+        return calling(operation, a, b);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, R> Task<R> call(Operation3<A, B, C, R> operation, A a, B b, C c) {
-        return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b), literal(c)));
+        return calling(operation, a, b, c);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, R> Task<R> call(Operation4<A, B, C, D, R> operation, A a, B b, C c, D d) {
-        return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b), literal(c), literal(d)));
+        return calling(operation, a, b, c, d);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, R> Task<R> call(Operation5<A, B, C, D, E, R> operation, A a, B b, C c, D d, E e) {
-        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e));
+        return calling(operation, a, b, c, d, e);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, R> Task<R> call(
             Operation6<A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f) {
-        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f));
+        return calling(operation, a, b, c, d, e, f);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, G, R> Task<R> call(
             Operation7<A, B, C, D, E, F, G, R> operation, A a, B b, C c, D d, E e, F f, G g) {
-        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f), literal(g));
+        return calling(operation, a, b, c, d, e, f, g);
     }
 
     /**
-     * Returns a lazy task that calls the operation with the given non-null arguments.
+     * Returns a lazy task that calls the operation with the given arguments.
      *
-     * @throws IllegalArgumentException if an argument is null; use an {@code Optional} for an absent value
+     * @throws IllegalArgumentException if an argument is null and the method is neither a {@link Step} nor a
+     *     {@link Workflow}
      * @see #call(Operation1, Object)
      */
     public static <A, B, C, D, E, F, G, H, R> Task<R> call(
             Operation8<A, B, C, D, E, F, G, H, R> operation, A a, B b, C c, D d, E e, F f, G g, H h) {
-        return combine(
-                operation,
-                literal(a),
-                literal(b),
-                literal(c),
-                literal(d),
-                literal(e),
-                literal(f),
-                literal(g),
-                literal(h));
+        return calling(operation, a, b, c, d, e, f, g, h);
+    }
+
+    /**
+     * Returns a lazy task that calls a method without a result. The task's result is null. It is an {@linkplain #effect()
+     * effect} unless the method is a {@link Workflow}.
+     */
+    public static Task<Void> run(Procedure0 procedure) {
+        return running(calling(procedure));
+    }
+
+    /** Returns a lazy task that calls a method without a result, as described for {@link #run(Procedure0)}. */
+    public static <A> Task<Void> run(Procedure1<A> procedure, A a) {
+        return running(calling(procedure, new Object[] {a}));
+    }
+
+    /** Returns a lazy task that calls a method without a result, as described for {@link #run(Procedure0)}. */
+    public static <A, B> Task<Void> run(Procedure2<A, B> procedure, A a, B b) {
+        return running(calling(procedure, a, b));
+    }
+
+    /** Returns a lazy task that calls a method without a result, as described for {@link #run(Procedure0)}. */
+    public static <A, B, C> Task<Void> run(Procedure3<A, B, C> procedure, A a, B b, C c) {
+        return running(calling(procedure, a, b, c));
+    }
+
+    /** Returns a lazy task that calls a method without a result, as described for {@link #run(Procedure0)}. */
+    public static <A, B, C, D> Task<Void> run(Procedure4<A, B, C, D> procedure, A a, B b, C c, D d) {
+        return running(calling(procedure, a, b, c, d));
+    }
+
+    private static Task<Void> running(Task<Void> call) {
+        return call.options.impure() ? call : call.effect();
+    }
+
+    /**
+     * Returns a lazy task that runs the {@link Workflow} with this name. The calling program needs none of its classes. The
+     * task fails if no worker has such a workflow with this number of parameters. It requires cluster version 4.
+     *
+     * @param name the declared name of the workflow
+     * @param arguments its arguments, which may be null. A string for a parameter of another type is read as JSON
+     */
+    public static Task<Object> workflow(String name, @Nullable Object... arguments) {
+        return calling(new Declaration.Reference(new Declaration(true, name), arguments.length), arguments);
     }
 
     /**
@@ -405,7 +474,7 @@ public final class Task<T> {
                 Kind.CALL,
                 Optional.of(operation),
                 Stream.of(arguments)
-                        .<Task<?>>map(each -> each instanceof Task<?> task ? task : literal(each))
+                        .<Task<?>>map(each -> each instanceof Task<?> task ? task : argument(operation, each))
                         .toList());
     }
 
@@ -803,7 +872,7 @@ public final class Task<T> {
 
     /**
      * Returns a copy in which the given options replace all current options. A delay or a wait for a signal remains
-     * impure, so it is not merged with equal tasks.
+     * impure, so it is not merged with equal tasks, and a {@link Step} or {@link Workflow} keeps its mark.
      *
      * @param value the complete options; derive them from {@link #options()} to keep an earlier retry policy or
      *     {@code effect()} marker
@@ -815,7 +884,7 @@ public final class Task<T> {
                 inputs,
                 literal,
                 key,
-                kind == Kind.AWAIT && options.impure() ? value.asImpure() : value);
+                kind == Kind.AWAIT && options.impure() ? value.asImpure() : marked(kind, operation, value));
     }
 
     /**

@@ -80,6 +80,11 @@ public final class OwningSession implements ForwardingSession {
     }
 
     @Override
+    public boolean patched(String change) {
+        return session.get().patched(change);
+    }
+
+    @Override
     public Instant now() {
         return session.get().now();
     }

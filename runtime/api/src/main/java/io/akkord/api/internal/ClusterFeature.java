@@ -46,6 +46,9 @@ public enum ClusterFeature {
     REPLAYABLE_COLLECTIONS(4, "collections that record what they read in a workflow"),
     CALL_HEADERS(4, "sagas, shielded steps and tasks that several calls share"),
     LARGE_CALLS(4, "calls of more than 256 KiB"),
+    DECLARED_NAMES(4, "workflows and steps with declared names"),
+    FURTHER_RUNS(4, "further runs under one name, and updates"),
+    WORKFLOW_RESET(4, "running a workflow again from a step"),
     ;
 
     private final int version;

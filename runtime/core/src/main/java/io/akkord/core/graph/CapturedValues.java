@@ -27,7 +27,8 @@ public final class CapturedValues {
     }
 
     private static boolean isOne(OperationSpec operation) {
-        return operation.className().isEmpty() || operation.methodName().isEmpty();
+        return (operation.className().isEmpty() && !operation.isDeclared())
+                || operation.methodName().isEmpty();
     }
 
     /** The operation as a cluster of the oldest version has it, but for its fingerprint. */

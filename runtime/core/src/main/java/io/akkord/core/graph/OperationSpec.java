@@ -1,6 +1,9 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.Awaited;
+import io.akkord.api.internal.Declaration;
+import java.lang.invoke.MethodHandleInfo;
+import java.util.Optional;
 
 /**
  * An operation as it travels: by name. One row of the graph's operation table; tasks refer to it by number.
@@ -116,6 +119,13 @@ public record OperationSpec(
         }
     }
 
+    public static final String RECEIVER_FIRST = "this,";
+
+    /** No method of a class has a slash in its name. */
+    private static final String WORKFLOW = "workflow/";
+
+    private static final String STEP = "step/";
+
     /** The operation of tasks that gather. */
     public static final OperationSpec GATHERING = ofRuntime(Kind.GATHER, new int[0]);
 
@@ -131,6 +141,50 @@ public record OperationSpec(
     /** The operation of tasks that wait for such a thing. */
     public static OperationSpec awaiting(Awaited awaited) {
         return new OperationSpec(Kind.AWAIT, "", AwaitedCodec.noun(awaited), "", 0, new byte[0], 0L, false, new int[0]);
+    }
+
+    /**
+     * An operation that goes by its declared name. Its code may change freely, so all such operations have one fingerprint.
+     *
+     * @param className where the method was when the task was made; it only saves a search, and may be empty
+     * @param signature the number of arguments, behind {@link #RECEIVER_FIRST} if the first one is the method's object
+     */
+    public static OperationSpec declared(Declaration declaration, String className, String signature, byte[] captured) {
+        String name = (declaration.isWorkflow() ? WORKFLOW : STEP) + declaration.name();
+        return new OperationSpec(
+                Kind.CALL,
+                className,
+                name,
+                signature,
+                MethodHandleInfo.REF_invokeVirtual,
+                captured,
+                CodeFingerprint.portable(0, 0),
+                false,
+                new int[0]);
+    }
+
+    public Optional<Declaration> declaration() {
+        return isDeclared()
+                ? Optional.of(
+                        new Declaration(isWorkflow(), methodName.substring((isWorkflow() ? WORKFLOW : STEP).length())))
+                : Optional.empty();
+    }
+
+    public boolean isDeclared() {
+        return isWorkflow() || isStep();
+    }
+
+    public boolean isWorkflow() {
+        return methodName.startsWith(WORKFLOW);
+    }
+
+    public boolean isStep() {
+        return methodName.startsWith(STEP);
+    }
+
+    /** The class as far as it belongs to the operation's identity. */
+    public String identifyingClass() {
+        return isDeclared() ? "" : className;
     }
 
     /** The operation of a choice that calls no function. */
@@ -175,6 +229,9 @@ public record OperationSpec(
 
     /** {@code SimpleClass.method}, as people read it in keys, errors and the journal. */
     public String displayName() {
+        if (isDeclared()) {
+            return declaration().orElseThrow().name();
+        }
         return switch (kind) {
             case GATHER -> "gather";
             case FUSED -> "fused";

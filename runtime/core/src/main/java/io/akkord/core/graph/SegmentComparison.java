@@ -99,7 +99,7 @@ public final class SegmentComparison {
 
     private static boolean isSameFunction(OperationSpec a, OperationSpec b) {
         return a.kind() == b.kind()
-                && a.className().equals(b.className())
+                && a.identifyingClass().equals(b.identifyingClass())
                 && (a.methodName().equals(b.methodName())
                         || (a.lambda()
                                 && b.lambda()

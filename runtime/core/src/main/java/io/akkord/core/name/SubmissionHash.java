@@ -86,7 +86,7 @@ public record SubmissionHash(long byNames, long byInstructions) {
     private static OperationSpec withoutVersion(OperationSpec row, boolean byInstructions) {
         return new OperationSpec(
                 row.kind(),
-                row.className(),
+                row.identifyingClass(),
                 byInstructions ? "" : row.methodName(),
                 row.signature(),
                 0,

@@ -64,9 +64,12 @@ final class GraphCompletion {
                 .ifPresent(unread -> recorder.instruct(new Instruction.Warn("it has ended, and " + unread)));
     }
 
-    /** A saga that has kept its steps must not look undone, so a cancellation that no body has seen does not count then. */
+    /** A declared workflow or a saga that has done all its work must not look undone, so a cancellation that it has not seen does not count. */
     private boolean cameTooLate() {
-        return state.calls().with(CallHeader.Role.COMMIT).findAny().isPresent()
+        return (state.calls().with(CallHeader.Role.COMMIT).findAny().isPresent()
+                        || state.cleanUps()
+                                .interruptedTasks()
+                                .anyMatch(task -> state.graph().operation(task).isWorkflow()))
                 && state.cleanUps().interruptedCalls().findAny().isEmpty()
                 && state.submission().segments().stream()
                         .flatMap(sent -> sent.outputNames().stream())

@@ -124,7 +124,6 @@ public final class GraphScheduler {
         this.waits = new WaitGate(state, recorder, reports);
         this.pausing = new GraphPause(state, recorder, waits.retries());
         this.runs = new ScheduleRuns(state, recorder);
-        this.passivation = new Passivation(state, recorder, arrivals, waits);
         HandlerGate handlers = new HandlerGate(state);
         this.dispatcher = new Dispatcher(
                 state,
@@ -147,8 +146,10 @@ public final class GraphScheduler {
                 () -> IntStream.concat(
                         calls.blockingEffects(),
                         IntStream.concat(handlers.blockingEffects(), cleanUps.blockingEffects())));
-        dispatcher.pauseWhile(
-                task -> waits.retries().isPausing(task) || calls.divergences().isStopped(task));
+        dispatcher.pauseWhile(task -> waits.retries().isPausing(task)
+                || calls.divergences().isStopped(task)
+                || calls.sleepers().isAsleep(task));
+        this.passivation = new Passivation(state, recorder, arrivals, waits, calls.sleepers()::isAsleep);
         this.inbox = new Inbox(
                 sessions,
                 recorder,
@@ -349,6 +350,7 @@ public final class GraphScheduler {
         waits.advance(wallMillis);
         runs.advance(wallMillis);
         follow(wallMillis);
+        calls.sleepers().unload(nowNanos);
         leaving.advance(nowNanos);
         ending.end(wallMillis);
         ending.settle();

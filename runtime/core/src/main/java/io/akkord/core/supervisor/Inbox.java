@@ -117,7 +117,7 @@ final class Inbox {
         } else if (message instanceof ToSupervisor.InputsUnavailable unavailable) {
             adoption.unavailable(session.worker, unavailable, nowNanos);
         } else if (message instanceof ToSupervisor.Called called) {
-            calls.called(session, called);
+            calls.called(session, called, nowNanos);
         } else if (message instanceof ToSupervisor.Submitted submitted) {
             calls.submitted(session, submitted.called());
         } else if (message instanceof ToSupervisor.Withdrawn withdrawn) {

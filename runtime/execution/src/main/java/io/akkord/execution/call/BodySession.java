@@ -16,6 +16,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.ClusterFeature;
@@ -24,6 +25,7 @@ import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
 import io.akkord.core.message.Deviation;
 import io.akkord.execution.code.GraphCode;
+import io.akkord.execution.task.Failures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -96,7 +98,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     /** Returns if the body has also come as far as an earlier try that waited. */
     public void requireMayThrow(Throwable thrown) {
         caller.replay()
-                .ifPresent(replay -> replay.end("throws " + thrown.getClass().getName(), Deviation.THROWS));
+                .ifPresent(replay -> replay.end("throws " + Failures.of(thrown).summary(), Deviation.THROWS));
     }
 
     ProgramCalls programCalls() {
@@ -251,6 +253,14 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public void expose(String name, Object value) {
         caller.expose(name, value);
+    }
+
+    @Override
+    public boolean patched(String change) {
+        caller.requireRunning();
+        return caller.replay()
+                .orElseThrow(() -> new GraphRejectedException(ClusterFeature.CHECKED_REPLAY.refusal("a patch mark")))
+                .isPatched(change);
     }
 
     @Override

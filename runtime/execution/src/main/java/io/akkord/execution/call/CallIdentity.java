@@ -2,8 +2,10 @@ package io.akkord.execution.call;
 
 import io.akkord.api.Awaited;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.internal.Declaration;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
@@ -22,6 +24,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -148,6 +151,17 @@ record CallIdentity(ByteBuffer hash, long shape) {
         }
 
         private byte[] ofOperation(OperationSpec operation) {
+            Declaration declared = code.resolver().declarationOf(operation).orElse(null);
+            if (declared != null) {
+                // Which bean runs it may change like its class, but a receiver that is a value is an argument.
+                PackedWriter name = new PackedWriter().text(declared.toString());
+                for (PackedReader captured = new PackedReader(operation.captured()); !captured.atEnd(); ) {
+                    Optional.of(captured.bytes())
+                            .filter(value -> InstanceReferences.decode(value).isEmpty())
+                            .ifPresent(value -> name.bytes(ofValue(value)));
+                }
+                return hash(name);
+            }
             PackedWriter out = new PackedWriter()
                     .unsigned(operation.kind().ordinal())
                     .text(operation.className())

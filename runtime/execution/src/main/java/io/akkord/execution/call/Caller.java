@@ -12,6 +12,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.growth.CallHeader.Place;
 import io.akkord.core.graph.growth.CallHeader.Role;
 import io.akkord.core.graph.growth.Growth;
@@ -94,19 +95,26 @@ final class Caller {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Records that the body begins to wait for a submission, unless an earlier try has gone on from here without doing so. */
-    void awaits(Call submission) {
-        Replay replay = replay().filter(any -> naming.hasHeaders()).orElse(null);
-        if (replay != null) {
-            CallId id = submission.id();
-            CallTasks marker = CallTasks.of(
-                    Markers.await(naming.compile(Growth.SUBMITTED, Task.literal(id.attempt() + "-" + id.nth()))));
-            replay.match(marker)
-                    .or(() -> replay.isBehind()
-                            ? Optional.empty()
-                            : Optional.of(addMarker(marker, List.of(new Place(id, 0)), Role.AWAIT)))
-                    .ifPresent(graph::submit);
+    /**
+     * Records that the body cancels a submission, or begins to wait for it. A wait is left out if an earlier try has gone on from here
+     * without it.
+     */
+    void awaits(Call submission, boolean cancels) {
+        requireRunning();
+        Replay replay = naming.replay().filter(any -> naming.hasHeaders()).orElse(null);
+        if (replay == null) {
+            return;
         }
+        CallId id = submission.id();
+        GraphSegment constant = naming.compile(Growth.SUBMITTED, Task.literal(id.attempt() + "-" + id.nth()));
+        CallTasks marker =
+                CallTasks.of(cancels ? Markers.action(constant, "cancel", "submitted tasks") : Markers.await(constant));
+        Role[] roles = cancels ? new Role[] {Role.AWAIT, Role.WITHDRAW} : new Role[] {Role.AWAIT};
+        replay.match(marker)
+                .or(() -> (cancels ? replay.isBehindFormerRelease() : replay.isBehind())
+                        ? Optional.empty()
+                        : Optional.of(addMarker(marker, List.of(new Place(id, 0)), roles)))
+                .ifPresent(graph::submit);
     }
 
     <T extends @Nullable Object> T shield(Supplier<T> code) {

@@ -56,6 +56,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     private final GraphCode code;
 
     private final Worker worker;
+    private final boolean isDeclared;
     private final Optional<CallHistory> history;
     /** Each gives a value of its own, or throws. */
     private final Map<CallId, Supplier<@Nullable Object>> answers = new HashMap<>();
@@ -75,7 +76,9 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     /** What the body ends with, whatever it does; null as long as it is not unwound. */
     private @Nullable Exception unwound;
 
-    public CallingBody(TaskRow row, GraphCode code, Worker worker) {
+    /** @param isDeclared whether it is a declared workflow, which may be replayed at any time */
+    public CallingBody(TaskRow row, GraphCode code, Worker worker, boolean isDeclared) {
+        this.isDeclared = isDeclared;
         this.row = row;
         this.code = code;
 
@@ -216,7 +219,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private void await(SuspendedException wait) {
         // A body that asks for something else each time might be replayed for ever.
-        boolean mayReplay = !row.isImpure() && answersTaken >= answers.size();
+        boolean mayReplay = (isDeclared || !row.isImpure()) && answersTaken >= answers.size();
         boolean isWorkflow = !isEffect()
                 && (row.isImpure()
                         || Objects.requireNonNull(session).caller().naming().hasCalledEffects());

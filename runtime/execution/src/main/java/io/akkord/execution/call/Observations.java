@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records what the collections find out in one run of a body, as values that the body draws. A refusal is recorded too, because the
@@ -201,8 +200,7 @@ final class Observations {
             String reason = "the task cannot be replayed, because " + Redaction.text(subject)
                     + " changed after an earlier attempt, and a task records at most " + (MOST_BYTES >> 20)
                     + " MiB of what it reads; restore the files, and read large values in a task of their own";
-            // The status of a replay that has diverged names only the class of its exception.
-            LoggerFactory.getLogger(Observations.class).warn("graph {}: {}", caller.graph(), reason);
+
             throw new AkkordException(reason);
         }
         return value;

@@ -251,6 +251,12 @@ final class Replay {
         }
     }
 
+    /** A patch holds unless an earlier try has gone on from here without it. The answer is recorded as a value, so the mark can be removed. */
+    boolean isPatched(String change) {
+        String kind = "patch " + change;
+        return draws.<Boolean>recorded(kind, 0).orElseGet(() -> draws.remember(kind, !isBehind()));
+    }
+
     /** Whether a try from before calls had headers has made further calls from this point on. */
     boolean isBehindFormerRelease() {
         int next = unmatched.nextSetBit(reached + 1);

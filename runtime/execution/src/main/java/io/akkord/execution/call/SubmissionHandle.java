@@ -72,9 +72,8 @@ final class SubmissionHandle<T> extends BodyHandle<T> {
     }
 
     private CompletionStage<Map<String, Object>> outcome(@Nullable Duration limit) {
-        if (!isAwaited) {
-            caller.requireRunning();
-            caller.awaits(call);
+        if (!isAwaited || limit != null) {
+            caller.awaits(call, limit != null);
             isAwaited = true;
         }
         if (outcome == null) {

@@ -20,7 +20,7 @@ public record TracedBody(TaskBody body, TaskRow task, String context, String ope
         }
         String context = bodies.spec(0).program().traceContext();
         OperationSpec spec = bodies.spec(task.operation());
-        return context.isEmpty() || (spec.className().isEmpty() && spec.steps().length == 0)
+        return context.isEmpty() || (spec.className().isEmpty() && !spec.isDeclared() && spec.steps().length == 0)
                 ? body
                 : new TracedBody(body, task, context, OperationNames.of(bodies::spec, task.operation()));
     }

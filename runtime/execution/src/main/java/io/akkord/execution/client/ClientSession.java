@@ -222,6 +222,11 @@ public abstract class ClientSession implements Session, RuntimeSession {
     }
 
     @Override
+    public boolean patched(String change) {
+        return isInTask() ? Session.current().patched(change) : Session.super.patched(change);
+    }
+
+    @Override
     public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         return gateway.forUser(new GraphSearch(gateway, filter).behind(""));
     }

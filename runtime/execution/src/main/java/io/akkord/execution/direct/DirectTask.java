@@ -11,6 +11,7 @@ import io.akkord.api.Operation6;
 import io.akkord.api.Operation7;
 import io.akkord.api.Operation8;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
@@ -67,7 +68,9 @@ final class DirectTask {
         }
         DirectResults.Kept value =
                 switch (task.kind()) {
-                    case LITERAL -> DirectResults.plain(task.literalValue().orElseThrow());
+                    case LITERAL -> DirectResults.plain(task.literalValue()
+                            .filter(held -> held != Declaration.Argument.NULL)
+                            .orElse(null));
                     case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
                     case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
                     default -> Objects.requireNonNull(result);

@@ -1,6 +1,7 @@
 package io.akkord.execution.instance;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,6 +84,15 @@ public final class NamedInstances implements ProgramInstances {
     @Override
     public boolean has(String name) {
         return byName.containsKey(name);
+    }
+
+    @Override
+    public List<String> namesOf(Class<?> type) {
+        return byName.entrySet().stream()
+                .filter(each -> type.isInstance(each.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     @Override

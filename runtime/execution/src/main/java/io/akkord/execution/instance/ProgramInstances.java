@@ -1,5 +1,6 @@
 package io.akkord.execution.instance;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public interface ProgramInstances {
 
     /** Whether the application defines the instance, which need not be ready yet. Does not block. */
     boolean has(String name);
+
+    /** The names of the instances of a class, which need not be ready yet. */
+    List<String> namesOf(Class<?> type);
 
     /**
      * The object that the application's own code calls, which may be a proxy.

@@ -1,9 +1,11 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.Declaration;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
@@ -54,7 +56,9 @@ public final class OperationEncoder implements ValueEncoder {
     }
 
     /** The bytes of a value are part of a named graph's content, so they must not depend on the cluster's version. */
-    private static byte[] nameInValue(Operation function, OperationSpec spec) {
+    private byte[] nameInValue(Operation function, OperationSpec named) {
+        OperationSpec spec =
+                named.isDeclared() ? withClassFingerprint(function, LambdaSource.of(function), named.kind()) : named;
         return LibraryCodec.nameOf(spec.withFingerprint(classFingerprint(function, spec)));
     }
 
@@ -103,8 +107,16 @@ public final class OperationEncoder implements ValueEncoder {
                     case ANSWER -> OperationSpec.Kind.ANSWER;
                     case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
                 };
+        if (operation instanceof Declaration.Reference reference) {
+            return byName(reference);
+        }
         LambdaSource source = LambdaSource.of(operation);
         OperationSpec spec = withClassFingerprint(operation, source, row);
+        Declaration declaration =
+                kind == Task.Kind.CALL ? Declaration.of(operation).orElse(null) : null;
+        if (declaration != null && ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
+            return declared(declaration, operation, spec);
+        }
         if (spec.fingerprint() == Fingerprints.NONE
                 || spec.fingerprint() == Fingerprints.OF_NO_CODE
                 || !writesCodeFingerprints()) {
@@ -114,6 +126,26 @@ public final class OperationEncoder implements ValueEncoder {
         return spec.withFingerprint(source.codeFingerprint(form, () -> classOf(operation, spec.className())
                 .map(type -> Fingerprints.ofCode(type, spec, form))
                 .orElse(spec.fingerprint())));
+    }
+
+    private OperationSpec byName(Declaration.Reference reference) {
+        if (!ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
+            throw new GraphRejectedException(ClusterFeature.DECLARED_NAMES.refusal());
+        }
+        return OperationSpec.declared(reference.declaration(), "", String.valueOf(reference.arity()), new byte[0]);
+    }
+
+    /** The only instance of its class is found by that class later, because the name of a bean usually changes with its class. */
+    private OperationSpec declared(Declaration declaration, Operation operation, OperationSpec plain) {
+        boolean isOnlyInstance = !InstanceReferences.in(plain).isEmpty()
+                && classOf(operation, plain.className())
+                        .filter(type -> codec.instances().namesOf(type).size() == 1)
+                        .isPresent();
+        boolean isUnbound = ReceiverCheck.isInstanceMethod(plain.methodKind()) && plain.captured().length == 0;
+        String signature = (isUnbound ? OperationSpec.RECEIVER_FIRST : "")
+                + OperationShape.of(operation, declaration.toString()).ordinal();
+        return OperationSpec.declared(
+                declaration, plain.className(), signature, isOnlyInstance ? new byte[0] : plain.captured());
     }
 
     private OperationSpec withClassFingerprint(Operation operation, LambdaSource source, OperationSpec.Kind row) {
@@ -134,7 +166,9 @@ public final class OperationEncoder implements ValueEncoder {
 
     @Override
     public byte[] value(Object value, Supplier<String> path) {
-        return codec.encode(value, () -> path.get() + " (" + value.getClass().getSimpleName() + ")");
+        return codec.encode(
+                value == Declaration.Argument.NULL ? null : value,
+                () -> path.get() + " (" + value.getClass().getSimpleName() + ")");
     }
 
     private OperationSpec ofLambda(

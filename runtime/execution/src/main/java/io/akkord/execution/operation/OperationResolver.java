@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.internal.Declaration;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.LambdaCandidate;
@@ -25,6 +26,7 @@ public final class OperationResolver {
     private final AllowList allowed;
     private final ValueCodec codec;
     private final MethodFinder methods;
+    private final DeclaredMethods declared;
     private final ResolvedOperations known = new ResolvedOperations();
 
     /**
@@ -36,6 +38,7 @@ public final class OperationResolver {
         this.allowed = allowed;
         this.codec = codec;
         this.methods = new MethodFinder(allowed, loader);
+        this.declared = new DeclaredMethods(allowed, loader, methods, codec);
     }
 
     /**
@@ -51,6 +54,11 @@ public final class OperationResolver {
     }
 
     private ResolvedOperation find(OperationSpec spec) {
+        if (spec.isDeclared()) {
+            MethodHandle method = bound(declared.locate(spec), false);
+            return ResolvedOperation.of(
+                    spec, spec.className().isEmpty() ? declared.readingTexts(spec, method) : method, null);
+        }
         MethodHandle handle = bound(spec, false);
         verify(spec).ifPresent(difference -> {
             if (spec.lambda() && !CodeFingerprint.haveSameInstructions(spec.fingerprint(), presentFingerprint(spec))) {
@@ -128,7 +136,7 @@ public final class OperationResolver {
      * @return what differs, with both fingerprints; empty if nothing does or the operation has no code of the user's
      */
     public Optional<String> verify(OperationSpec spec) {
-        if (spec.fingerprint() == Fingerprints.NONE) {
+        if (spec.fingerprint() == Fingerprints.NONE || spec.isDeclared()) {
             return Optional.empty();
         }
         long present;
@@ -154,7 +162,7 @@ public final class OperationResolver {
             return InstanceReferences.MISSING;
         }
         try {
-            return Fingerprints.present(methods.classOf(spec), spec);
+            return spec.isDeclared() ? spec.fingerprint() : Fingerprints.present(methods.classOf(spec), spec);
         } catch (NotAllowedException | OperationMissingException e) {
             return Fingerprints.NONE;
         }
@@ -175,6 +183,22 @@ public final class OperationResolver {
             log.debug("the class of a stored lambda is not there", gone);
         }
         return CodeFingerprint.is(code) ? "lambda " + CodeFingerprint.identity(code) : spec.methodName() + " " + code;
+    }
+
+    /** Returns the declared name of an operation, which its method may have been given after the operation was stored. */
+    public Optional<Declaration> declarationOf(OperationSpec spec) {
+        if (spec.isDeclared()
+                || spec.kind() != OperationSpec.Kind.CALL
+                || spec.lambda()
+                || spec.fingerprint() == Fingerprints.NONE) {
+            return spec.declaration();
+        }
+        try {
+            return Declaration.find(methods.classOf(spec), spec.methodName(), spec.signature())
+                    .flatMap(Declaration::of);
+        } catch (NotAllowedException | OperationMissingException | LinkageError gone) {
+            return Optional.empty();
+        }
     }
 
     /** The lambdas of this node that could succeed the operation. There are none unless it is a lambda that is no longer found. */

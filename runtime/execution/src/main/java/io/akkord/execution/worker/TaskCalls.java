@@ -52,7 +52,11 @@ final class TaskCalls {
         if (present == null) {
             TaskBodies bodies = worker.bodies(run.row().graphId())
                     .orElseThrow(() -> new CancellationException("the graph of this task has ended"));
-            present = new CallingBody(run.row(), bodies.code(), worker);
+            present = new CallingBody(
+                    run.row(),
+                    bodies.code(),
+                    worker,
+                    bodies.spec(run.row().operation()).isWorkflow());
         }
         return present.session(run::newSuspension);
     }

@@ -32,7 +32,9 @@ public record CallHeader(Set<Role> roles, Position position, List<Reuse> reuses,
         /** The call undoes a step. */
         UNDO,
         /** The call ends a saga and keeps its steps. */
-        COMMIT
+        COMMIT,
+        /** The call is an {@link #AWAIT} that also cancels its subject. */
+        WITHDRAW
     }
 
     /** Counts what a replay can match only by its order. A count is -1 if it is unknown. */

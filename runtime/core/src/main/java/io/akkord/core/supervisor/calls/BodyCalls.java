@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.calls;
 
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Deviation;
@@ -41,6 +42,7 @@ public final class BodyCalls {
     private final Divergences divergences;
     private final SharedTasks shared;
     private final SagaSteps sagas;
+    private final SleepingWorkflows sleepers;
     private boolean renumbered;
 
     public BodyCalls(
@@ -61,6 +63,7 @@ public final class BodyCalls {
         this.divergences = new Divergences(state, recorder, reports, outcomes);
         this.shared = new SharedTasks(state, futures, choices);
         this.sagas = new SagaSteps(state, recorder, futures, outcomes);
+        this.sleepers = new SleepingWorkflows(state, recorder, outcomes);
         waits.watch(limits);
     }
 
@@ -68,7 +71,11 @@ public final class BodyCalls {
         return divergences;
     }
 
-    public void called(WorkerSession session, ToSupervisor.Called called) {
+    public SleepingWorkflows sleepers() {
+        return sleepers;
+    }
+
+    public void called(WorkerSession session, ToSupervisor.Called called, long nowNanos) {
         CallId id = called.call();
         if (!isPresent(session, id, called.attempt())) {
             return;
@@ -77,6 +84,7 @@ public final class BodyCalls {
                 .ifPresent(why -> outcomes.send(session, ToWorker.Answer.of(id, CallFailure.refusal(why))));
         int call = state.calls().find(id);
         if (call != CallTable.NONE) {
+            sleepers.waits(id.task(), call, nowNanos);
             outcomes.await(session, call);
         }
     }
@@ -197,6 +205,9 @@ public final class BodyCalls {
         }
         shared.want(state.calls().lastBy(task));
         sagas.called(state.calls().lastBy(task));
+        if (state.calls().is(state.calls().lastBy(task), CallHeader.Role.WITHDRAW)) {
+            outcomes.giveUp(state.calls().awaitedLastBy(task));
+        }
         if (before != CallTable.NONE) {
             outcomes.passed(before);
         }

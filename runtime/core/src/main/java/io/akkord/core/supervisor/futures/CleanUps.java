@@ -147,14 +147,16 @@ public final class CleanUps {
         return !state.cleanUps().due().isEmpty() || underWay().findAny().isPresent();
     }
 
-    /** Whether a task is a body that has had effects, so that it is told of its cancellation and not just stopped. */
+    /** Whether a task is a declared workflow or a body that has had effects, so that it is told of its cancellation and not just stopped. */
     boolean mayCleanUp(int task) {
         return recorder.supports(ClusterFeature.CLEAN_UP)
                 && !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
-                && state.calls()
-                        .by(task)
-                        .anyMatch(call -> state.calls().is(call, CallHeader.Role.SHIELDED) || effects.isBinding(call));
+                && (state.graph().operation(task).isWorkflow()
+                        || state.calls()
+                                .by(task)
+                                .anyMatch(call ->
+                                        state.calls().is(call, CallHeader.Role.SHIELDED) || effects.isBinding(call)));
     }
 
     private boolean isGuard(int vertex) {

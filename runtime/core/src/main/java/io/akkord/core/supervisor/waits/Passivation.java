@@ -8,6 +8,7 @@ import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.workers.WorkerArrivals;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Decides that a graph which only waits gives up its supervisor and its place at workers: then it costs nothing but its journal. */
@@ -20,12 +21,15 @@ public final class Passivation {
     private final Recorder recorder;
     private final WorkerArrivals arrivals;
     private final WaitGate waits;
+    private final IntPredicate isAsleep;
     private long leastMillis = -1;
 
     /** The event behind which the tasks were looked at last. */
     private long lookedAt;
 
-    public Passivation(GraphView state, Recorder recorder, WorkerArrivals arrivals, WaitGate waits) {
+    public Passivation(
+            GraphView state, Recorder recorder, WorkerArrivals arrivals, WaitGate waits, IntPredicate isAsleep) {
+        this.isAsleep = isAsleep;
         this.state = state;
         this.recorder = recorder;
         this.arrivals = arrivals;
@@ -64,7 +68,10 @@ public final class Passivation {
         boolean isNotDue = !tasks.has(task, TaskTable.QUEUED) && (tasks.isFinal(task) || tasks.openInputs(task) > 0);
         return !tasks.has(task, TaskTable.DISPATCHED)
                 && tasks.place(task) != TaskTable.PLACE_HELD
-                && (isNotDue || waits.waitsIdly(task) || (state.pause().isPresent() && !waits.holds(task)));
+                && (isNotDue
+                        || waits.waitsIdly(task)
+                        || isAsleep.test(task)
+                        || (state.pause().isPresent() && !waits.holds(task)));
     }
 
     /** What workers hold is durable; given up now, nobody waits for them in the next life. */

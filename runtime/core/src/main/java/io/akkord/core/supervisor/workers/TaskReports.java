@@ -298,7 +298,7 @@ public final class TaskReports {
 
     /** No handler may take an effect that has returned for a failed one. The effect waits for other code, or else the graph ends. */
     private void withholdFailure(int worker, ToSupervisor.Failed report, long wallMillis) {
-        if (!isCodeFinal && unusable.holdsBack(worker, report)) {
+        if (!isCodeFinal && unusable.holdsBackReturned(worker, report)) {
             lose(report.task(), worker);
         } else {
             close();

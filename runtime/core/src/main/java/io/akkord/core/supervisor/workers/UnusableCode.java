@@ -56,6 +56,26 @@ final class UnusableCode {
                                 : " has an operation that is missing on ")
                         + cause
                         + ". The graph resumes when a worker starts with the previous code, or corrected code";
+        refuse(session, row, reason);
+        return true;
+    }
+
+    /** Takes the report of an effect whose result cannot be kept, and returns whether the effect is to wait for corrected code. */
+    boolean holdsBackReturned(int worker, ToSupervisor.Failed report) {
+        WorkerSession session = sessions.get(worker);
+        if (session == null || (state.life() == 0 && isAsSubmitted(state, sessions))) {
+            return false;
+        }
+        refuse(
+                session,
+                state.graph().operationRow(report.task()),
+                "the result of task " + state.graph().key(report.task()) + " cannot be kept: "
+                        + UnicodeText.abbreviate(report.failure().message(), MOST_REASON_CHARS, "…")
+                        + ". The task runs again with the same token when a worker starts with corrected code");
+        return true;
+    }
+
+    private void refuse(WorkerSession session, int row, String reason) {
         if (session.unusableCode.putIfAbsent(row, reason) == null) {
             session.refusedOperations.set(row);
             sessions.changed();
@@ -64,7 +84,6 @@ final class UnusableCode {
                 compareAgain(session);
             }
         }
-        return true;
     }
 
     /** A worker cannot compare sent code before an attempt has fetched it, so only now can it report what the replacement has changed. */

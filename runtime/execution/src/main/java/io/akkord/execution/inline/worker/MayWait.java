@@ -1,11 +1,13 @@
 package io.akkord.execution.inline.worker;
 
 import io.akkord.api.AsCompleted;
+import io.akkord.api.Cancellation;
 import io.akkord.api.Coordination;
 import io.akkord.api.Entity;
 import io.akkord.api.FencedLock;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Saga;
 import io.akkord.api.Session;
 import io.akkord.api.SharedEvent;
 import io.akkord.api.SharedQueue;
@@ -38,6 +40,8 @@ public final class MayWait {
     private static final List<String> SKIPPED = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "org.slf4j.");
     private static final List<Class<?>> WAITING = List.of(
             Session.class,
+            Saga.class,
+            Cancellation.class,
             GraphHandle.class,
             TaskFuture.class,
             OpenGraph.class,
@@ -63,13 +67,15 @@ public final class MayWait {
     private MayWait() {}
 
     public static boolean of(OperationSpec operation, ClassLoader loader) {
-        return !operation.className().isEmpty()
-                && load(operation.className(), loader)
-                        .or(() -> load(new StableNames(loader).present(operation.className()), loader))
-                        .filter(type -> CODE.get(type)
-                                .answers()
-                                .computeIfAbsent(operation.methodName(), name -> search(new Method(type, name))))
-                        .isPresent();
+        return operation.isDeclared()
+                || (!operation.className().isEmpty()
+                        && load(operation.className(), loader)
+                                .or(() -> load(new StableNames(loader).present(operation.className()), loader))
+                                .filter(type -> CODE.get(type)
+                                        .answers()
+                                        .computeIfAbsent(
+                                                operation.methodName(), name -> search(new Method(type, name))))
+                                .isPresent());
     }
 
     private static boolean search(Method start) {
