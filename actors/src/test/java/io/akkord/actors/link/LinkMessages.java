@@ -9,6 +9,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ReplayCheck;
@@ -78,6 +79,7 @@ public final class LinkMessages {
                 new ToWorker.SupplyInputs(ints(1, 2), ints(2, 1), bytes(1, 2, 3)),
                 new ToWorker.Release(ints(Integer.MAX_VALUE, 0)),
                 new ToWorker.Cancel(ints()),
+                new ToWorker.Unwanted(7),
                 new ToWorker.Retract(7),
                 new ToWorker.HandBack(),
                 new ToWorker.KeepResults(ints(3, 9), ints(1, 1)),
@@ -130,6 +132,9 @@ public final class LinkMessages {
                 new ToSupervisor.Withdrawn(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
                 new ToSupervisor.Limited(new ToSupervisor.Called(CallId.numbered(7, 3, 0), 3, new byte[] {4}), 15_000),
                 new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(CallId.numbered(7, 1, 0)), "returns", 0),
+                new ToSupervisor.Deviated(
+                        new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(), "throws", 0),
+                        Deviation.THROWS),
                 new ToSupervisor.Exposed(7, 3, "state", new byte[] {10, 0}),
                 new ToSupervisor.AwaitsStore("it is read-only"),
                 new ToSupervisor.Candidates(2, List.of(new LambdaCandidate("Shop.java:12", 77))),

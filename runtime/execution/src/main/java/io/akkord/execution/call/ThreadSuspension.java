@@ -1,5 +1,7 @@
 package io.akkord.execution.call;
 
+import io.akkord.execution.parking.Coroutine;
+import io.akkord.execution.parking.ParkedBodies;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;

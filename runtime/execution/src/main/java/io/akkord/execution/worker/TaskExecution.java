@@ -6,7 +6,6 @@ import io.akkord.api.scratch.Holds;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
-import io.akkord.execution.call.TracedBody;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;

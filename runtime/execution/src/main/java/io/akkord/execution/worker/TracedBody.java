@@ -1,9 +1,10 @@
-package io.akkord.execution.call;
+package io.akkord.execution.worker;
 
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.explain.OperationNames;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.Unwinding;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.trace.Tracing;

@@ -1,4 +1,4 @@
-package io.akkord.execution.call;
+package io.akkord.execution.parking;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class ParkedBodies implements AutoCloseable {
     }
 
     /** Gives this thread to its body; null if too many have one. */
-    synchronized @Nullable Coroutine admit(boolean impure) {
+    public synchronized @Nullable Coroutine admit(boolean impure) {
         if (all.size() >= (impure ? limit * TIMES_FOR_IMPURE : limit)) {
             return null;
         }
@@ -31,7 +31,7 @@ public final class ParkedBodies implements AutoCloseable {
         return body;
     }
 
-    synchronized void ended(Coroutine body) {
+    public synchronized void ended(Coroutine body) {
         all.remove(body);
     }
 

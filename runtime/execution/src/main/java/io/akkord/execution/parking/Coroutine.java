@@ -1,4 +1,4 @@
-package io.akkord.execution.call;
+package io.akkord.execution.parking;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A body on a thread of its own, which runs only while a slot waits for it: so slots alone say how much runs. It begins parked, in the
  * thread that makes it.
  */
-final class Coroutine {
+public final class Coroutine {
 
     private record Turn(@Nullable Object value, @Nullable Throwable thrown) {}
 
@@ -18,24 +18,24 @@ final class Coroutine {
     private final BlockingQueue<Turn> turns = new LinkedBlockingQueue<>();
     private volatile boolean abandoned;
 
-    Thread thread() {
+    public Thread thread() {
         return thread;
     }
 
     /** In its own thread: waits for a slot; false if none will come. */
-    boolean park() {
+    public boolean park() {
         go.acquireUninterruptibly();
         return !abandoned;
     }
 
     /** In its own thread: says what {@link #resume} returns, or throws. */
-    void handBack(@Nullable Object value, @Nullable Throwable thrown) {
+    public void handBack(@Nullable Object value, @Nullable Throwable thrown) {
         turns.add(new Turn(value, thrown));
     }
 
     /** In a slot's thread: lets the body run until it hands back. An interrupt of the slot is one of the body. */
     @Nullable
-    Object resume() throws Throwable {
+    public Object resume() throws Throwable {
         go.release();
         Turn turn = null;
         boolean interrupted = false;
@@ -58,7 +58,7 @@ final class Coroutine {
     }
 
     /** From any thread. */
-    void abandon() {
+    public void abandon() {
         abandoned = true;
         go.release();
     }
