@@ -50,6 +50,8 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.GetPending.class, Action.VIEW),
             Map.entry(GraphCommand.NameTasks.class, Action.VIEW),
             Map.entry(GraphCommand.RetryGraph.class, Action.RETRY_TASK),
+            Map.entry(GraphCommand.PreviewReset.class, Action.VIEW),
+            Map.entry(GraphCommand.ResetWorkflow.class, Action.RESET),
             Map.entry(GraphCommand.ReplaceCode.class, Action.ACCEPT_CODE),
             Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),

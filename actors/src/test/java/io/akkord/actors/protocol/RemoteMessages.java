@@ -183,6 +183,8 @@ public final class RemoteMessages {
                 new GraphCommand.GetPending(client),
                 new GraphCommand.NameTasks(new int[] {7}, List.of("charge"), client),
                 new GraphCommand.GetExposed("state", client),
+                new GraphCommand.ResetWorkflow(-7, "charge#2", "ada", client),
+                new GraphCommand.PreviewReset("charge", client),
                 new GraphCommand.CancelGraph("no \"more\" of it: ünï", client),
                 new GraphCommand.GetStatus(client),
                 new GraphCommand.GetListing(client),

@@ -13,6 +13,7 @@ final class ReplayFactsV1 {
         all.writes(1, GraphEvent.CallSuspended.class, CallSuspended.class, CallSuspended::of, CallSuspended::event);
         all.writes(1, GraphEvent.CallAbandoned.class, CallAbandoned.class, CallAbandoned::of, CallAbandoned::event);
         all.writes(1, GraphEvent.CallEquated.class, CallEquated.class, CallEquated::of, CallEquated::event);
+        all.writes(1, GraphEvent.WorkflowReset.class, WorkflowReset.class, WorkflowReset::of, WorkflowReset::event);
         all.writes(1, GraphEvent.RetryScheduled.class, RetryScheduled.class, RetryScheduled::of, RetryScheduled::event);
         all.writes(
                 1,
@@ -60,6 +61,16 @@ final class ReplayFactsV1 {
 
         GraphEvent.CallEquated event() {
             return new GraphEvent.CallEquated(call, shape, by, wallMillis);
+        }
+    }
+
+    record WorkflowReset(int call, long request, String by, long wallMillis) {
+        static WorkflowReset of(GraphEvent.WorkflowReset e) {
+            return new WorkflowReset(e.call(), e.request(), e.by(), e.wallMillis());
+        }
+
+        GraphEvent.WorkflowReset event() {
+            return new GraphEvent.WorkflowReset(call, request, by, wallMillis);
         }
     }
 

@@ -91,6 +91,7 @@ public final class SampleEvents {
                 new GraphEvent.CallLimited(3, 1_767_225_615_000L),
                 new GraphEvent.CallSuspended(3, true),
                 new GraphEvent.CallAbandoned(4, "ada@büro", 1_767_225_600_991L),
+                new GraphEvent.WorkflowReset(6, -7, "ada@büro", 1_767_225_600_992L),
                 new GraphEvent.CallEquated(5, Long.MIN_VALUE + 1, "ada@büro", 1_767_225_600_992L),
                 new GraphEvent.RetryScheduled(9, 2, 1, 3, failure(), 1_767_312_000_000L),
                 new GraphEvent.GraphPassivated(Long.MAX_VALUE, "task a waits"),

@@ -180,6 +180,33 @@ public interface GraphHandle<T> {
     }
 
     /**
+     * Runs a workflow method that is running or has failed again from one of its steps. That step and all later ones
+     * run anew with new {@linkplain EffectToken effect tokens}, and nothing is undone, so call {@link #previewReset}
+     * first. Signals that the workflow received after that point are delivered again.
+     *
+     * <p>The stage completes when the reset is recorded in the journal. It fails with {@link GraphRejectedException}
+     * if the workflow has completed or was cancelled, if one of the later effects is still running, or if a
+     * {@link Saga} has undone an earlier step.
+     *
+     * @param step the name of a step that the outermost workflow has called, or of a signal that it has waited for. Add
+     *     a number, as in {@code charge#2}, if the name occurs several times
+     * @param by the name of the requester, which is recorded in the journal
+     */
+    default CompletionStage<GraphStatus> reset(String step, String by) {
+        throw new UnsupportedOperationException(
+                "this handle cannot reset " + id() + "; use the session of a client, outside of any task");
+    }
+
+    /**
+     * Requests the effects that have run from a step on, and that a {@link #reset} may therefore repeat. It changes nothing,
+     * and its stage fails in the same cases as that of the reset.
+     */
+    default CompletionStage<List<String>> previewReset(String step) {
+        throw new UnsupportedOperationException(
+                "this handle cannot reset " + id() + "; use the session of a client, outside of any task");
+    }
+
+    /**
      * Requests the latest value that a task has {@linkplain Session#expose exposed} under the name, or empty if there
      * is none. The value remains available after the graph has finished. This request does not reactivate a passivated
      * graph.

@@ -1,10 +1,12 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Updates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -556,6 +558,32 @@ public interface Session extends AutoCloseable {
     default void expose(String name, Object value) {
         throw new IllegalStateException(
                 "only a task can expose a value; call Session.current().expose(...) in its operation");
+    }
+
+    /**
+     * Sends an {@link Update} to a workflow. This method returns when the update is recorded in the journal.
+     *
+     * <p>The stage completes when the workflow's answer is recorded. It fails with {@link GraphRejectedException} if the
+     * workflow rejects the update, and with {@link GraphNotFoundException} if the graph ends without an answer.
+     *
+     * @param graph the name of the workflow's graph
+     * @param name the name that the workflow passes to {@link Update#awaiting}
+     * @param request the value for the workflow, which must not be null
+     * @param type the class of the answer
+     */
+    default <R> CompletionStage<R> update(String graph, String name, Object request, Class<R> type) {
+        return update(graph, name, request, type, randomUUID().toString());
+    }
+
+    /**
+     * Sends an {@link Update} that can safely be sent again. A repetition gets the answer to the first one.
+     *
+     * @param id identifies the update within its graph, with 1 to 150 characters
+     * @see #update(String, String, Object, Class)
+     */
+    default <R> CompletionStage<R> update(String graph, String name, Object request, Class<R> type, String id) {
+        return Updates.send(
+                this, GraphId.of(graph), name, new Update<>(id, Objects.requireNonNull(request, "request")), type);
     }
 
     /**

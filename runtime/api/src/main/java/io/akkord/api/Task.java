@@ -850,7 +850,7 @@ public final class Task<T> {
                 TaskOptions.DEFAULT);
     }
 
-    private static String nameOf(Class<?> type) {
+    static String nameOf(Class<?> type) {
         return MethodType.methodType(type).wrap().returnType().getName();
     }
 

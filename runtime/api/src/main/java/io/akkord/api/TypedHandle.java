@@ -89,6 +89,16 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     }
 
     @Override
+    public CompletionStage<GraphStatus> reset(String step, String by) {
+        return graph.reset(step, by);
+    }
+
+    @Override
+    public CompletionStage<List<String>> previewReset(String step) {
+        return graph.previewReset(step);
+    }
+
+    @Override
     public CompletionStage<GraphId> trigger(String by) {
         return graph.trigger(by);
     }

@@ -28,7 +28,7 @@ public interface WorkflowSession {
         if (Session.current() instanceof WorkflowSession session) {
             return session;
         }
-        throw new IllegalStateException("the session of this task does not support sagas and cancellation");
+        throw new IllegalStateException("the session of this task does not support sagas, updates and cancellation");
     }
 
     /**
@@ -52,4 +52,7 @@ public interface WorkflowSession {
 
     /** Whether the running effect was cancelled. */
     boolean isUnwanted();
+
+    /** Exposes the answer to an update, after the values that the workflow has drawn for it are recorded. */
+    void answer(String key, Object reply);
 }

@@ -18,6 +18,7 @@ public enum Action {
     CANCEL(Right.SUBMITTER, "cancel"),
     CANCEL_TASK(Right.SUBMITTER, "cancel a task of"),
     RETRY_TASK(Right.SUBMITTER, "retry a task of"),
+    RESET(Right.SUBMITTER, "reset"),
     PAUSE(Right.SUBMITTER, "pause"),
     RESUME(Right.SUBMITTER, "resume"),
     ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),

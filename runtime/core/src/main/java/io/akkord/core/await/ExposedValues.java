@@ -2,10 +2,14 @@ package io.akkord.core.await;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.internal.Updates;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.lang.invoke.MethodType;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,7 +22,15 @@ public final class ExposedValues {
     private static final int MOST_NAMES = 100;
     private static final int MOST_BYTES = 32 * 1024;
 
+    private static final int MOST_ANSWERS = 1_000;
+    private static final int MOST_ANSWER_BYTES = 1 << 20;
+
     private final Map<String, byte[]> values = new TreeMap<>();
+
+    /** The latest answers to updates, the oldest first. */
+    private final Map<String, byte[]> answers = new LinkedHashMap<>();
+
+    private int answerBytes;
 
     /** Encodes a value, and throws if it cannot be exposed. */
     public static byte[] encode(String name, Object value, ValueEncoder encoder) {
@@ -48,30 +60,41 @@ public final class ExposedValues {
     }
 
     public Optional<byte[]> get(String name) {
-        return Optional.ofNullable(values.get(name));
+        return Optional.ofNullable(values.getOrDefault(name, answers.get(name)));
     }
 
     /** Why there is no room for a value of this name; empty if there is. */
     public Optional<String> refusal(String name) {
-        return values.size() < MOST_NAMES || values.containsKey(name)
+        return values.size() < MOST_NAMES || values.containsKey(name) || Updates.isAnswer(name)
                 ? Optional.empty()
                 : Optional.of("the graph exposes " + MOST_NAMES + " values, which is the limit, so it cannot expose \""
                         + name + "\"; use fewer names");
     }
 
+    /** Of several answers to one update, the first one stays. */
     public void put(String name, byte[] value) {
-        values.put(name, value);
+        if (!Updates.isAnswer(name)) {
+            values.put(name, value);
+        } else if (answers.putIfAbsent(name, value) == null) {
+            answerBytes += value.length;
+            for (Iterator<byte[]> oldest = answers.values().iterator();
+                    answers.size() > MOST_ANSWERS || answerBytes > MOST_ANSWER_BYTES;
+                    oldest.remove()) {
+                answerBytes -= oldest.next().length;
+            }
+        }
     }
 
     public void writeTo(PackedWriter out) {
-        out.unsigned(values.size());
-        values.forEach((name, value) -> out.text(name).bytes(value));
+        out.unsigned(values.size() + answers.size());
+        List.of(values, answers)
+                .forEach(table -> table.forEach((name, value) -> out.text(name).bytes(value)));
     }
 
     /** Makes an empty table the one that was written. */
     public void readFrom(PackedReader in) {
         for (int n = in.unsignedInt(); n > 0; n--) {
-            values.put(in.text(), in.bytes());
+            put(in.text(), in.bytes());
         }
     }
 }

@@ -89,6 +89,17 @@ public sealed interface GraphCommand {
      */
     record RetryGraph(long epoch, String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
+    /**
+     * From a client: a workflow runs again from a step. Answers as for {@link RetryGraph}.
+     *
+     * @param request the same in each repetition of the message
+     */
+    record ResetWorkflow(long request, String step, String by, Recipient<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
+
+    /** From a client. Answer: {@link ClientReply.Outputs} with the effects that a reset would repeat, or Refused. */
+    record PreviewReset(String step, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
     /** From a client: the graph runs with the sent code of this hash. Answers as for {@link RetryGraph}. */
     record ReplaceCode(String hash, String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 

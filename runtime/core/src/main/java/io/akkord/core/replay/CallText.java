@@ -1,5 +1,6 @@
 package io.akkord.core.replay;
 
+import io.akkord.api.Awaited;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.GraphSegment;
@@ -58,6 +59,32 @@ public final class CallText {
         return "calls " + call;
     }
 
+    /** The names by which an operator can choose a call: those of its operations, and of the signals that it waits for. */
+    public static Stream<String> stepNames(CallTable calls, int call) {
+        GraphSegment tasks = Growth.ofCall(calls.segment(call));
+        return IntStream.range(0, tasks.taskCount())
+                .boxed()
+                .flatMap(task -> {
+                    OperationSpec operation = tasks.operationTable().get(tasks.operations()[task]);
+                    if (operation.kind() == OperationSpec.Kind.AWAIT) {
+                        return AwaitedCodec.decode(tasks.literalsOf(task)) instanceof Awaited.Signal signal
+                                ? Stream.of(signal.name())
+                                : Stream.empty();
+                    }
+                    return operation.kind() == OperationSpec.Kind.FUSED
+                                    || operation.isDeclared()
+                                    || !operation.className().isEmpty()
+                            ? names(tasks, task)
+                            : Stream.empty();
+                })
+                .distinct();
+    }
+
+    /** Names an operation, also that of a marker. */
+    public static String of(OperationSpec operation) {
+        return Markers.isAction(operation) ? Markers.describe(operation) : operation.displayName();
+    }
+
     private static Stream<String> names(GraphSegment call, int task) {
         OperationSpec operation = call.operationTable().get(call.operations()[task]);
         if (operation.kind() == OperationSpec.Kind.FUSED) {
@@ -71,6 +98,6 @@ public final class CallText {
         if (Markers.isAwait(operation)) {
             return Stream.of("a wait for submitted tasks");
         }
-        return Stream.of(Markers.isAction(operation) ? Markers.describe(operation) : operation.displayName());
+        return Stream.of(of(operation));
     }
 }

@@ -165,8 +165,8 @@ public final class GraphScheduler {
         this.deploys = settings.deploys();
         this.submission = new Submission(state, recorder, deploys.values());
         this.epochs = new Epochs(state, recorder, submission);
-        this.interventions = new Interventions(
-                state, recorder, epochs, submission, cleanUps, futures, calls.divergences(), changedCode, arrivals);
+        this.interventions =
+                new Interventions(state, recorder, epochs, submission, cleanUps, futures, calls, changedCode, arrivals);
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder, cleanUps);
         this.hindrances = new GraphBlockers(

@@ -4,7 +4,8 @@ import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.supervisor.calls.Divergences;
+import io.akkord.core.supervisor.calls.BodyCalls;
+import io.akkord.core.supervisor.calls.WorkflowResets;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.CleanUps;
@@ -27,7 +28,7 @@ public final class Interventions {
     private final Submission submission;
     private final CleanUps cleanUps;
     private final FutureChanges futures;
-    private final Divergences divergences;
+    private final BodyCalls calls;
     private final ChangedCode changedCode;
     private final WorkerArrivals arrivals;
     private @Nullable Cancellation cancellation;
@@ -40,7 +41,7 @@ public final class Interventions {
             Submission submission,
             CleanUps cleanUps,
             FutureChanges futures,
-            Divergences divergences,
+            BodyCalls calls,
             ChangedCode changedCode,
             WorkerArrivals arrivals) {
         this.state = state;
@@ -49,7 +50,7 @@ public final class Interventions {
         this.submission = submission;
         this.cleanUps = cleanUps;
         this.futures = futures;
-        this.divergences = divergences;
+        this.calls = calls;
         this.changedCode = changedCode;
         this.arrivals = arrivals;
     }
@@ -101,11 +102,35 @@ public final class Interventions {
         if (!recorder.supports(ClusterFeature.GRAPH_RETRY)) {
             return Optional.of(ClusterFeature.GRAPH_RETRY.refusal());
         }
-        return futures.retryGraph(() -> {
-            epochs.begin();
-            recorder.record(new GraphEvent.GraphResumed(by, wallMillis));
-            handsOver = true;
-        });
+        return futures.retryGraph(() -> resume(by, wallMillis));
+    }
+
+    private void resume(String by, long wallMillis) {
+        epochs.begin();
+        recorder.record(new GraphEvent.GraphResumed(by, wallMillis));
+        handsOver = true;
+    }
+
+    public WorkflowResets.Plan planReset(String step) {
+        return recorder.supports(ClusterFeature.WORKFLOW_RESET)
+                ? calls.resets().plan(step)
+                : new WorkflowResets.Refused(ClusterFeature.WORKFLOW_RESET.refusal());
+    }
+
+    /** Resets a workflow, which resumes a graph that has failed as {@link #retry} does. Returns the refusal, if there is one. */
+    public Optional<String> reset(String step, long request, String by, long wallMillis) {
+        if (state.calls().wasResetBy(request)) {
+            return Optional.empty();
+        }
+        WorkflowResets.Plan plan = planReset(step);
+        if (plan instanceof WorkflowResets.Refused refused) {
+            return Optional.of(refused.why());
+        }
+        if (state.isEnded()) {
+            resume(by, wallMillis);
+        }
+        calls.resets().carryOut((WorkflowResets.Possible) plan, request, by, wallMillis);
+        return Optional.empty();
     }
 
     /**
@@ -151,7 +176,8 @@ public final class Interventions {
                 && state.isSubmitted()
                 && !state.isEnded()
                 && recorder.supports(ClusterFeature.CLEAN_UP);
-        if (mayCleanUp && cleanUps.cancelGraph(request.reason(), request.wallMillis(), divergences::isStopped)) {
+        if (mayCleanUp
+                && cleanUps.cancelGraph(request.reason(), request.wallMillis(), calls.divergences()::isStopped)) {
             submission.seal(state.submission().lastExtension() + 1);
         } else {
             submission.cancel(request.reason(), request.wallMillis());

@@ -294,6 +294,13 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
+    public void answer(String key, Object reply) {
+        caller.requireRunning();
+        caller.naming().recordValues();
+        caller.expose(key, reply);
+    }
+
+    @Override
     public boolean isUnwanted() {
         if (!own.isEffect()) {
             throw new IllegalStateException(

@@ -214,6 +214,16 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     }
 
     @Override
+    public CompletionStage<GraphStatus> reset(String step, String by) {
+        return gateway.forUser(control().reset(bounded(step), bounded(by)));
+    }
+
+    @Override
+    public CompletionStage<List<String>> previewReset(String step) {
+        return gateway.forUser(control().previewReset(bounded(step)));
+    }
+
+    @Override
     public CompletionStage<GraphId> trigger(String by) {
         return gateway.forUser(control().trigger(bounded(by)));
     }

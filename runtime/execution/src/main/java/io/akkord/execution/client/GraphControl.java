@@ -75,6 +75,31 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
         return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
     }
 
+    CompletionStage<GraphStatus> reset(String step, String by) {
+        long request = gateway.runtime().unique();
+        return resettable()
+                .thenCompose(known -> askTwoLives(client -> new GraphCommand.ResetWorkflow(request, step, by, client)));
+    }
+
+    CompletionStage<List<String>> previewReset(String step) {
+        return resettable()
+                .thenCompose(known -> gateway.ask(id.value(), client -> new GraphCommand.PreviewReset(step, client)))
+                .thenApply(reply -> {
+                    if (!(reply instanceof ClientReply.Outputs effects)) {
+                        throw ResultFetcher.exception(reply);
+                    }
+                    return effects.names();
+                });
+    }
+
+    private CompletionStage<GraphStatus> resettable() {
+        if (id.isTransient()) {
+            return refused("graph " + id + " has no journal to reset; submit it again");
+        }
+        return supports(ClusterFeature.WORKFLOW_RESET)
+                .thenCompose(may -> may ? status.get() : refused(ClusterFeature.WORKFLOW_RESET.refusal()));
+    }
+
     CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
         long request = gateway.runtime().unique();
         return supports(ClusterFeature.LAMBDA_SUCCESSORS)

@@ -3,11 +3,14 @@ package io.akkord.core.graph.growth;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -33,6 +36,12 @@ public final class CallTable {
     private final Map<Integer, IntList> byCaller = new HashMap<>();
     /** By task, up to the last one that a call has brought. */
     private final IntColumn owners = new IntColumn();
+
+    /** The calls that a reset has taken out of their histories. */
+    private final BitSet discarded = new BitSet();
+
+    /** The call at which each reset began, by the id of its request and in the order of the resets. */
+    private final Map<Long, Integer> resets = new LinkedHashMap<>();
 
     int add(CallId id, byte[] segment, CallHeader header, boolean submission) {
         headers.add(header);
@@ -112,8 +121,9 @@ public final class CallTable {
     public boolean failsGraph(int task) {
         int call = of(task);
         return call == NONE
-                || is(call, CallHeader.Role.UNDO)
-                || (isSubmission(call) && !observed.get(call) && !is(call, CallHeader.Role.STEP));
+                || (!discarded.get(call)
+                        && (is(call, CallHeader.Role.UNDO)
+                                || (isSubmission(call) && !observed.get(call) && !is(call, CallHeader.Role.STEP))));
     }
 
     public CallHeader header(int call) {
@@ -147,6 +157,58 @@ public final class CallTable {
     public IntStream by(int task) {
         IntList calls = byCaller.get(task);
         return calls == null ? IntStream.empty() : Arrays.stream(calls.toArray());
+    }
+
+    /** A call and the later ones of its task, with all calls that their tasks have made, in ascending order. */
+    public int[] from(int call) {
+        IntList found = new IntList();
+        by(id(call).task()).filter(each -> each >= call).forEach(found::add);
+        for (int next = 0; next < found.size(); next++) {
+            tasks(found.get(next)).flatMap(this::by).forEach(found::add);
+        }
+        return Arrays.stream(found.toArray()).sorted().toArray();
+    }
+
+    /** Discards the calls {@linkplain #from from} this one on, and returns them. They keep their numbers and tasks, but no task has made them. */
+    public IntStream reset(int call, long request) {
+        int[] calls = from(call);
+        resets.put(request, call);
+        discard(calls);
+        return Arrays.stream(calls);
+    }
+
+    private void discard(int[] calls) {
+        Arrays.stream(calls).forEach(discarded::set);
+        byRole.values().forEach(withRole -> withRole.andNot(discarded));
+        Arrays.stream(calls).map(call -> id(call).task()).distinct().forEach(task -> {
+            IntList kept = new IntList();
+            by(task).filter(call -> !discarded.get(call)).forEach(kept::add);
+            byCaller.compute(task, (any, before) -> kept.isEmpty() ? null : kept);
+        });
+    }
+
+    public boolean wasResetBy(long request) {
+        return resets.containsKey(request);
+    }
+
+    /** The latest call of a task at which a reset began; 0 if there is none. */
+    public int lastResetOf(int task) {
+        return resets.values().stream()
+                .filter(call -> id(call).task() == task)
+                .max(Integer::compare)
+                .orElse(0);
+    }
+
+    public void writeResetsTo(PackedWriter out) {
+        out.ints(discarded.stream().toArray()).unsigned(resets.size());
+        resets.forEach((request, call) -> out.fixedLong(request).unsigned(call));
+    }
+
+    public void readResetsFrom(PackedReader in) {
+        discard(in.ints());
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            resets.put(in.fixedLong(), in.unsignedInt());
+        }
     }
 
     /** Those of them that are no submissions. */

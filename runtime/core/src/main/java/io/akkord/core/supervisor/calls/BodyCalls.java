@@ -43,6 +43,7 @@ public final class BodyCalls {
     private final SharedTasks shared;
     private final SagaSteps sagas;
     private final SleepingWorkflows sleepers;
+    private final WorkflowResets resets;
     private boolean renumbered;
 
     public BodyCalls(
@@ -64,11 +65,16 @@ public final class BodyCalls {
         this.shared = new SharedTasks(state, futures, choices);
         this.sagas = new SagaSteps(state, recorder, futures, outcomes);
         this.sleepers = new SleepingWorkflows(state, recorder, outcomes);
+        this.resets = new WorkflowResets(state, recorder, reports, futures, waits, divergences);
         waits.watch(limits);
     }
 
     public Divergences divergences() {
         return divergences;
+    }
+
+    public WorkflowResets resets() {
+        return resets;
     }
 
     public SleepingWorkflows sleepers() {

@@ -132,6 +132,11 @@ public final class Divergences {
         return "the replay of task " + state.graph().key(task) + " has diverged: " + stop.text();
     }
 
+    void forget(int task) {
+        stopped.remove(task);
+        permitted.remove(task);
+    }
+
     public boolean isStopped(int task) {
         return !stopped.isEmpty() && stopped.containsKey(task);
     }

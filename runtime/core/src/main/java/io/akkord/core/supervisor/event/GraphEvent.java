@@ -88,6 +88,17 @@ public sealed interface GraphEvent {
         }
     }
 
+    /**
+     * An operator resets a workflow: its history ends before this call.
+     *
+     * @param request the id of the operator's request, so that a repetition of it changes nothing
+     */
+    record WorkflowReset(int call, long request, String by, long wallMillis) implements GraphEvent {
+        public WorkflowReset {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
     /** An operator declares that a new call of this shape, made in the place of this call, is the same call. */
     record CallEquated(int call, long shape, String by, long wallMillis) implements GraphEvent {
         public CallEquated {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -166,6 +167,23 @@ public final class FutureChanges {
      * @param resumption records that the graph runs again
      */
     public Optional<String> retryGraph(Runnable resumption) {
+        return ifResumable(obstacles -> {
+            resumption.run();
+            revive(obstacles);
+        });
+    }
+
+    /** Why a graph that has failed cannot be resumed; empty if it can. */
+    public Optional<String> whyNotResumable() {
+        return ifResumable(obstacles -> {});
+    }
+
+    /** Skips vertices for good, without any clean-up. */
+    public void discard(int[] vertices) {
+        cleanUps.bar(vertices);
+    }
+
+    private Optional<String> ifResumable(Consumer<Set<Integer>> resumption) {
         Readers readers = new Readers(state);
         int[] origins = IntStream.range(0, state.tasks().count())
                 .filter(task -> state.hasThrown(task) && state.failsGraph(task))
@@ -180,8 +198,7 @@ public final class FutureChanges {
 
             return Optional.of(CleanUpTable.CLEANED_UP);
         }
-        resumption.run();
-        revive(obstacles);
+        resumption.accept(obstacles);
         return Optional.empty();
     }
 
@@ -253,8 +270,15 @@ public final class FutureChanges {
         boolean anew = state.halt(caller) == TaskTable.FAILED
                 && !isRecorded(caller)
                 && !state.cleanUps().isInterrupted(caller);
-        int lastBinding =
-                anew ? state.calls().by(caller).filter(effects::isBinding).max().orElse(0) : Integer.MAX_VALUE;
+        int lastBinding = anew
+                ? Math.max(
+                        state.calls().lastResetOf(caller),
+                        state.calls()
+                                .by(caller)
+                                .filter(effects::isBinding)
+                                .max()
+                                .orElse(0))
+                : Integer.MAX_VALUE;
         return state.calls()
                 .by(caller)
                 .filter(call -> !state.marks().isSuspended(call) && !effects.hasReturnedValue(call))

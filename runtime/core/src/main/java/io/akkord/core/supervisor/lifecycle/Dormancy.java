@@ -75,6 +75,7 @@ final class Dormancy {
                 || command instanceof GraphCommand.GetOutputs
                 || command instanceof GraphCommand.GetListing
                 || command instanceof GraphCommand.GetExposed
+                || command instanceof GraphCommand.PreviewReset
                 || command instanceof GraphCommand.GetTasks
                 || command instanceof GraphCommand.GetPending
                 || command instanceof GraphCommand.NameTasks

@@ -119,6 +119,10 @@ final class ClientChanges {
             replies.acknowledge(cancel.replyTo());
         } else if (command instanceof GraphCommand.RetryGraph retry) {
             retry(retry);
+        } else if (command instanceof GraphCommand.ResetWorkflow reset) {
+            answerOrHandOver(
+                    scheduler.interventions().reset(reset.step(), reset.request(), reset.by(), graph.wallMillis()),
+                    reset.replyTo());
         } else if (command instanceof GraphCommand.ReplaceCode replace) {
             answerOrHandOver(
                     scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.requests;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.calls.WorkflowResets;
 import io.akkord.core.supervisor.host.GraphContext;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,8 @@ public final class ClientRequests {
                             .exposed(get.name())
                             .<ClientReply>map(ClientReply.ResultInline::new)
                             .orElseGet(this::status));
+        } else if (command instanceof GraphCommand.PreviewReset preview) {
+            replies.send(preview.replyTo(), reply(scheduler.interventions().planReset(preview.step())));
         } else if (command instanceof GraphCommand.GetTasks get) {
             replies.send(
                     get.replyTo(),
@@ -82,6 +85,12 @@ public final class ClientRequests {
             return false;
         }
         return true;
+    }
+
+    private static ClientReply reply(WorkflowResets.Plan plan) {
+        return plan instanceof WorkflowResets.Possible possible
+                ? new ClientReply.Outputs(possible.repeated().size(), possible.repeated())
+                : new ClientReply.Refused(((WorkflowResets.Refused) plan).why());
     }
 
     private ClientReply.Status status() {

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.requests;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.Updates;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.Recipient;
@@ -11,6 +12,7 @@ import io.akkord.core.supervisor.host.SupervisorHost;
 import io.akkord.core.supervisor.status.TaskResult;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.Optional;
 
 /** Answers clients who want results. */
 public final class ResultReplies {
@@ -32,6 +34,9 @@ public final class ResultReplies {
 
     /** Answers now if the task has ended; false if the client must wait. */
     boolean answer(String key, Recipient<ClientReply> client) {
+        if (Updates.isAnswer(key)) {
+            return answerUpdate(key, client);
+        }
         TaskResult result = scheduler.results().find(key);
         if (result instanceof TaskResult.Pending && !scheduler.isEnded()) {
             return false;
@@ -43,6 +48,22 @@ public final class ResultReplies {
             graph.host().reply(client, reply(scheduler.results().shown(key), result));
         }
         return true;
+    }
+
+    private boolean answerUpdate(String key, Recipient<ClientReply> client) {
+        Optional<ClientReply> reply = scheduler
+                .exposed(key)
+                .<ClientReply>map(ClientReply.ResultInline::new)
+                .or(() -> Optional.<ClientReply>of(new ClientReply.ResultMissing(
+                                "graph " + id + " has ended without an answer to the update"
+                                        + scheduler
+                                                .status(id)
+                                                .message()
+                                                .map(why -> ": " + why)
+                                                .orElse("")))
+                        .filter(any -> scheduler.isEnded()));
+        reply.ifPresent(known -> graph.host().reply(client, known));
+        return reply.isPresent();
     }
 
     /** Whether clients have had every output; mostly nobody asks again then. */

@@ -96,6 +96,10 @@ final class EventAppliers {
                 ClusterFeature.CHECKED_REPLAY,
                 GraphEvent.CallEquated.class,
                 equated -> truth.marks.equate(equated.call(), equated.shape()));
+        on(
+                ClusterFeature.WORKFLOW_RESET,
+                GraphEvent.WorkflowReset.class,
+                reset -> truth.reset(reset.call(), reset.request()));
         on(ClusterFeature.CHOICES, GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
         on(ClusterFeature.CHOICES, GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
         on(ClusterFeature.CLEAN_UP, GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())

@@ -369,6 +369,11 @@ final class GraphTruth implements GraphView {
         }
     }
 
+    /** Takes a call and the later ones out of their workflow's history. Their failures no longer count. */
+    void reset(int call, long request) {
+        calls().reset(call, request).forEach(this::observe);
+    }
+
     /** Lets another failure stand for the graph if the first one does so no more. */
     void replaceFirstFailure() {
         IntPredicate counts = task -> hasThrown(task) && failsGraph(task);

@@ -56,6 +56,7 @@ final class SnapshotTail {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             out.unsigned(truth.version).signed(truth.pausedMillis);
             truth.schedule.writeRestTo(out);
+            truth.calls().writeResetsTo(out);
         }
     }
 
@@ -126,6 +127,7 @@ final class SnapshotTail {
             truth.version = in.unsignedInt();
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
+            truth.calls().readResetsFrom(in);
         } else {
             truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);
         }

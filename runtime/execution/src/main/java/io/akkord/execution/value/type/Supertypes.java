@@ -1,5 +1,7 @@
 package io.akkord.execution.value.type;
 
+import io.akkord.api.Update;
+import io.akkord.api.internal.Updates;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +13,10 @@ public final class Supertypes {
 
     /** The name of the value's class, and behind it those of all that this extends. */
     public static List<String> of(Object value) {
-        return ofClass(value.getClass());
+        return value instanceof Update<?> update
+                ? Stream.concat(of(update.request()).stream().map(Updates::typeOf), ofClass(Update.class).stream())
+                        .toList()
+                : ofClass(value.getClass());
     }
 
     /** Like {@link #of}, for a class. */

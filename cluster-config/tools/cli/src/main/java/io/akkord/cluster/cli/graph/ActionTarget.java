@@ -61,6 +61,10 @@ final class ActionTarget {
         return Optional.ofNullable(graph).filter(any -> !dryRun);
     }
 
+    Optional<GraphId> named() {
+        return Optional.ofNullable(graph);
+    }
+
     ParameterException usage(String message) {
         return new ParameterException(command.commandLine(), message);
     }

@@ -7,8 +7,11 @@ import io.akkord.cluster.cli.action.GraphAction;
 import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.action.Operator;
 import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.node.ClusterAccess;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +69,15 @@ public final class ResumeCommand implements Callable<Integer> {
             })
     private boolean declareLost;
 
+    @Option(
+            names = "--from",
+            paramLabel = "STEP",
+            description = {
+                "Runs a workflow that is running or has failed again from a step or an awaited signal, such as charge or charge#2. That step and all later ones run with new effect tokens, and nothing is undone.",
+                "With --dry-run, lists the effects that would repeat."
+            })
+    private @Nullable String from;
+
     @ArgGroup
     private @Nullable Divergence divergence;
 
@@ -87,7 +99,16 @@ public final class ResumeCommand implements Callable<Integer> {
                         + " abandoned call is not undone, and the workflow's new call runs.")
         private boolean abandonCall;
 
+        @Option(
+                names = "--abandon-effect",
+                description =
+                        "Gives up the effect that the graph's status shows as holding up a handler or a saga. The effect fails and is interrupted, so it may or may not have happened.")
+        private boolean abandonEffect;
+
         GraphHandle.Resolution resolution() {
+            if (abandonEffect) {
+                return GraphHandle.Resolution.ABANDON_EFFECT;
+            }
             return sameCall && !abandonCall ? GraphHandle.Resolution.SAME_CALL : GraphHandle.Resolution.ABANDON_CALL;
         }
     }
@@ -98,7 +119,36 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (from != null) {
+            return reset(from);
+        }
         return target.single().map(this::resume).orElseGet(() -> target.apply(context, action()));
+    }
+
+    private int reset(String step) {
+        boolean isDryRun = target.single().isEmpty();
+        GraphId id = target.named()
+                .filter(any -> !(failed || acceptsCode() || declareLost || divergence != null))
+                .orElseThrow(() -> target.usage("--from needs one GRAPH, and can be combined only with --dry-run"));
+        try (ClusterAccess access = target.cluster.connect(context)) {
+            GraphHandle<?> graph = access.session().attach(id);
+            if (isDryRun) {
+                List<String> effects = Answers.of(graph.previewReset(step));
+                String text = effects.isEmpty()
+                        ? "No effect would repeat."
+                        : "These effects would repeat:\n  " + String.join("\n  ", effects);
+                context.terminal()
+                        .data(
+                                target.cluster.json()
+                                        ? Json.object().put("repeated", effects).put("dryRun", true)
+                                        : text);
+                return ExitCode.OK;
+            }
+            GraphStatus status = Answers.of(graph.reset(
+                    step, Operator.of(access.session(), access.admin()).name()));
+            StatusView.print(status, target.cluster.json(), context.terminal());
+            return StatusView.exitCode(status);
+        }
     }
 
     private boolean acceptsCode() {
@@ -107,8 +157,9 @@ public final class ResumeCommand implements Callable<Integer> {
 
     private GraphAction action() {
         if (divergence != null || declareLost || (failed && acceptsCode())) {
-            throw target.usage("filters and --dry-run can be combined with at most one of --failed and"
-                    + " --accept-changed, and not with --same-call, --abandon-call or --declare-lost");
+            throw target.usage(
+                    "filters and --dry-run can be combined with at most one of --failed and"
+                            + " --accept-changed, and not with --same-call, --abandon-call, --abandon-effect or --declare-lost");
         }
         if (acceptsCode()) {
             return GraphActions.acceptChangedCode(successors);

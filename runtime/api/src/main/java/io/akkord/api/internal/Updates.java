@@ -1,0 +1,59 @@
+package io.akkord.api.internal;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Session;
+import io.akkord.api.Update;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** An {@link Update} travels as a signal. Its answer is an exposed value that clients wait for like a result. */
+public final class Updates {
+
+    private static final String ANSWER = "~update/";
+    private static final int MOST_ID_CHARACTERS = 150;
+
+    private Updates() {}
+
+    /** The type under which a wait takes the updates whose requests have this type. */
+    public static String typeOf(String requestType) {
+        return "Update<" + requestType + ">";
+    }
+
+    public static String keyOf(String id) {
+        return ANSWER + id;
+    }
+
+    public static boolean isAnswer(String key) {
+        return key.startsWith(ANSWER);
+    }
+
+    public static <R> CompletionStage<R> send(
+            Session session, GraphId graph, String name, Update<?> update, Class<R> type) {
+        String id = update.id();
+        if (id.isEmpty() || id.length() > MOST_ID_CHARACTERS) {
+            throw new IllegalArgumentException(
+                    "the id of an update must have 1 to " + MOST_ID_CHARACTERS + " characters");
+        }
+        if (!RuntimeSession.of(session).supports(ClusterFeature.FURTHER_RUNS)) {
+            throw new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal());
+        }
+        session.signal(graph, name, update, keyOf(id));
+        return session.attach(graph).result(keyOf(id)).thenApply(reply -> open((List<?>) reply, name, type));
+    }
+
+    @SuppressWarnings("unchecked") // checked, a primitive type by its wrapper
+    private static <R> R open(List<?> reply, String name, Class<R> type) {
+        Object answer = reply.get(1);
+        if (Boolean.FALSE.equals(reply.get(0))) {
+            throw new GraphRejectedException("the update \"" + name + "\" was rejected: " + answer);
+        }
+        if (!MethodType.methodType(type).wrap().returnType().isInstance(answer)) {
+            throw new AkkordException("the update \"" + name + "\" was carried out, but its answer is a "
+                    + answer.getClass().getTypeName() + ", not a " + type.getTypeName());
+        }
+        return (R) answer;
+    }
+}
