@@ -1,15 +1,19 @@
 package example;
 
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Saga;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.Workflow;
 import java.time.Duration;
 import org.springframework.stereotype.Service;
 
 /** Reserves the goods, waits for approval and charges, or else releases the goods. */
 @Service
 public class OrderSaga {
+
+    private static final RetryPolicy RETRY = RetryPolicy.tries(5).except(IllegalArgumentException.class);
 
     private final Session akkord;
     private final Shop shop;
@@ -19,35 +23,23 @@ public class OrderSaga {
         this.shop = shop;
     }
 
+    @Workflow("order")
     public String run(String order, int cents) {
-        step(Task.call(shop::reserve, order));
-        boolean paid = false;
         try {
-            paid = isApproved() && pay(order, cents);
-        } finally {
-            if (!paid) {
-                step(Task.call(shop::release, order));
-            }
-        }
-        return paid ? "paid" : "released";
-    }
-
-    private boolean isApproved() {
-        var approval = Task.awaiting("approved", Boolean.class, Duration.ofDays(3));
-        return akkord.compute(approval).orElse(false);
-    }
-
-    private boolean pay(String order, int cents) {
-        try {
-            step(Task.call(shop::charge, order, cents));
-            return true;
+            return Saga.run(saga -> place(saga, order, cents));
         } catch (TaskFailedException e) {
-            return false;
+            return "released";
         }
     }
 
-    private void step(Task<String> call) {
-        RetryPolicy retry = RetryPolicy.tries(5).except(IllegalArgumentException.class);
-        akkord.compute(call.effect().withRetry(retry));
+    private String place(Saga saga, String order, int cents) {
+        saga.step(Task.call(shop::reserve, order).withRetry(RETRY), Task.call(shop::release, order));
+        var approval = Task.awaiting("approved", Boolean.class, Duration.ofDays(3));
+        if (!akkord.compute(approval).orElse(false)) {
+            saga.undo();
+            return "released";
+        }
+        saga.step(Task.call(shop::charge, order, cents).withRetry(RETRY), Task.call(shop::refund, order));
+        return "paid";
     }
 }

@@ -14,7 +14,7 @@ public record OrderService(Session akkord, OrderSaga saga) {
 
     @PutMapping("/orders/{id}")
     CompletionStage<String> place(@PathVariable String id, @RequestParam int cents) {
-        var order = akkord.submit("order-" + id, Task.call(saga::run, id, cents).impure());
+        var order = akkord.submit("order-" + id, Task.call(saga::run, id, cents));
         return order.status().thenApply(status -> status.state() + "\n");
     }
 

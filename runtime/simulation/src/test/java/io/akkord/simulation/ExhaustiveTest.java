@@ -37,6 +37,9 @@ class ExhaustiveTest {
         Stream.of(ToWorker.class, ToSupervisor.class, ToPeer.class)
                 .forEach(protocol -> all.addAll(List.of(protocol.getPermittedSubclasses())));
 
+        // Simulated operations are no lambdas, so they have no candidates for a successor.
+        all.remove(ToSupervisor.Candidates.class);
+
         assertThat(occurred).isEqualTo(all);
     }
 }

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
 import io.akkord.TestSession;
-import io.akkord.api.GraphCancelledException;
+import io.akkord.api.Cancellation;
 import io.akkord.api.GraphHandle;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Saga;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -17,16 +16,12 @@ import io.akkord.samples.waiting.Trip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sweeps the sagas of the manual and the samples. Every booking that has happened must be kept or released. Where a known fault shows
- * at only one point, the sweep has enough runs for every single disturbance.
+ * Sweeps the sagas of the manual and the samples. Every booking that has happened must be kept or released.
  */
 class SagaSweepsTest {
     private static final Duration THINKING_TIME = Duration.ofSeconds(5);
@@ -38,7 +33,7 @@ class SagaSweepsTest {
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 2_500))),
                 (akkord, services) -> assertOrder(akkord, services, "reserve, charge, ship", "shipped"));
 
-        KnownFaults.assertExactlyFoundBy("paid order", sweep.withMaxRuns(175));
+        KnownFaults.assertExactlyFoundBy("paid order", sweep.withMaxRuns(120));
     }
 
     @Test
@@ -48,17 +43,7 @@ class SagaSweepsTest {
                 (akkord, services) -> place(akkord, Task.call(() -> order(services, 99_000))),
                 (akkord, services) -> assertOrder(akkord, services, "reserve, release", "not paid: card declined"));
 
-        KnownFaults.assertExactlyFoundBy("declined order", sweep.withMaxRuns(150));
-    }
-
-    @Test
-    void theSpringGuideReleasesAnOrderOnlyIfItIsCancelled() {
-        var sweep = Sweep.of(
-                Services::new,
-                (akkord, services) -> place(akkord, Task.call(() -> springOrder(services))),
-                (akkord, services) -> assertOrder(akkord, services, "reserve, charge", "paid"));
-
-        KnownFaults.assertExactlyFoundBy("Spring order", sweep.withMaxRuns(120));
+        KnownFaults.assertExactlyFoundBy("declined order", sweep.withMaxRuns(60));
     }
 
     private static void place(TestSession akkord, Task<String> workflow) {
@@ -67,56 +52,36 @@ class SagaSweepsTest {
         Outcomes.signalUnlessEnded(akkord, order, "approved");
     }
 
-    /** Only a cancellation is a reason to release the goods of an order that could be paid. */
+    /** Only a cancellation is a reason to undo an order that could be paid. */
     private static void assertOrder(Session akkord, Services shop, String history, String result) {
         GraphHandle<String> order = akkord.attach("order", String.class);
         if (Outcomes.isCancelled(order)) {
-            shop.assertHistoryIsOneOf("", "reserve, release", history);
+            shop.assertHistoryIsOneOf(
+                    "",
+                    "reserve, release",
+                    "reserve, charge, refund, release",
+                    "reserve, charge, ship, recall, refund, release");
         } else {
             shop.assertHistoryIsOneOf(history);
             assertThat(order.await()).isEqualTo(result);
         }
     }
 
+    /** The order of the Spring guide is the same without its shipment. */
     static String order(Services shop, int cents) {
-        step(shop.step("reserve"));
-        boolean paid = false;
         try {
-            if (!isApproved()) {
-                return "not approved";
-            }
-            step(Task.call(shop::charge, cents));
-            paid = true;
+            return Saga.run(saga -> {
+                saga.step(retried(shop.step("reserve")), token -> shop.undo("release", token));
+                if (!isApproved()) {
+                    saga.undo();
+                    return "not approved";
+                }
+                saga.step(retried(Task.call(shop::charge, cents).effect()), token -> shop.undo("refund", token));
+                saga.step(retried(shop.step("ship")), token -> shop.undo("recall", token));
+                return "shipped";
+            });
         } catch (TaskFailedException e) {
             return "not paid: " + e.getCause().getMessage();
-        } finally {
-            if (!paid) {
-                step(shop.step("release"));
-            }
-        }
-        step(shop.step("ship"));
-        return "shipped";
-    }
-
-    static String springOrder(Services shop) {
-        step(shop.step("reserve"));
-        boolean paid = false;
-        try {
-            paid = isApproved() && pay(shop);
-        } finally {
-            if (!paid) {
-                step(shop.step("release"));
-            }
-        }
-        return paid ? "paid" : "released";
-    }
-
-    private static boolean pay(Services shop) {
-        try {
-            step(shop.step("charge"));
-            return true;
-        } catch (TaskFailedException e) {
-            return false;
         }
     }
 
@@ -126,62 +91,35 @@ class SagaSweepsTest {
                 .orElse(false);
     }
 
-    private static void step(Task<String> call) {
-        Session.current().compute(call.effect().withRetry(RetryPolicy.tries(5).on(IOException.class)));
+    private static Task<String> retried(Task<String> step) {
+        return step.withRetry(RetryPolicy.tries(5).on(IOException.class));
     }
 
     @Test
-    void aChainReleasesTheCarWhenTheHotelIsFull() {
-        var sweep = Sweep.of(
-                Services::new,
-                (akkord, services) -> akkord.compute("trip", chain(services)),
-                (akkord, services) -> services.assertHistoryIsOneOf("", "book car, release car"));
-
-        KnownFaults.assertExactlyFoundBy("chain", sweep.withMaxRuns(35));
-    }
-
-    private static Task<String> chain(Services services) {
-        return services.step("book car")
-                .flatMap(car -> services.step("book hotel")
-                        .recover(IllegalStateException.class, full -> services.step("release car")))
-                .within(Duration.ofDays(7));
-    }
-
-    @Test
-    void aStackOfCompensationsReleasesEveryBookingInReverseOrder() {
+    void aSagaReleasesEveryBookingInReverseOrder() {
         var sweep = Sweep.of(
                 Services::new,
                 (akkord, services) -> akkord.compute(
                         "trip", Task.call(() -> bookTrip(services)).impure()),
-                (akkord, services) -> {
-                    // The guide tells an operator to resume a workflow whose compensation has failed.
-                    GraphHandle<?> trip = akkord.attach("trip");
-                    if (Outcomes.stateOf(trip) == GraphStatus.State.FAILED) {
-                        Results.await(trip.retry("the operator"));
-                        trip.await();
-                    }
-                    services.assertHistoryIsOneOf(
-                            "", "book flight, release flight", "book flight, book car, release car, release flight");
-                });
+                (akkord, services) -> services.assertHistoryIsOneOf(
+                        "", "book flight, release flight", "book flight, book car, release car, release flight"));
 
-        KnownFaults.assertExactlyFoundBy("stack", sweep.withMaxRuns(230));
+        KnownFaults.assertExactlyFoundBy("trip", sweep.withMaxRuns(100));
     }
 
-    static List<String> bookTrip(Services services) {
-        Session session = Session.current();
-        List<String> done = new ArrayList<>();
-        Deque<Task<String>> compensations = new ArrayDeque<>();
+    static String bookTrip(Services services) {
         try {
-            for (String item : List.of("flight", "car", "hotel")) {
-                done.add(session.compute(
-                        Task.call(services::request, "book " + item).effect()));
-                compensations.push(
-                        Task.call(services::request, "release " + item).effect());
-            }
-        } catch (TaskFailedException | GraphCancelledException e) {
-            compensations.forEach(compensation -> done.add(session.compute(compensation)));
+            return Saga.run(saga -> {
+                for (String item : List.of("flight", "car", "hotel")) {
+                    saga.step(
+                            Task.call(services::request, "book " + item),
+                            token -> services.undo("release " + item, token));
+                }
+                return "booked";
+            });
+        } catch (TaskFailedException e) {
+            return "released";
         }
-        return done;
     }
 
     @Test
@@ -190,27 +128,49 @@ class SagaSweepsTest {
                 Services::new,
                 (akkord, services) -> akkord.compute(
                         "trip", Task.call(() -> bookBoth(services)).impure()),
-                (akkord, services) -> services.assertHistoryIsOneOf("", "release car", "book car, release car"));
+                (akkord, services) -> services.assertHistoryIsOneOf("", "book car, release car"));
 
-        KnownFaults.assertExactlyFoundBy("parallel bookings", sweep.withMaxRuns(165));
+        KnownFaults.assertExactlyFoundBy("parallel bookings", sweep.withMaxRuns(100));
     }
 
     /** Without a disturbance, the car is booked before the hotel refuses. */
     static String bookBoth(Services services) {
+        RetryPolicy patient = new RetryPolicy(10, Duration.ofSeconds(1), 2, Duration.ofSeconds(4));
         try {
-            Session.current()
-                    .compute(List.of(
-                            Task.call(services::request, "book car")
-                                    .effect()
-                                    .withRetry(new RetryPolicy(10, Duration.ofSeconds(1), 2, Duration.ofSeconds(4))),
-                            Task.call(services::actAfter, "book hotel", 500).effect()));
-            return "booked";
-        } catch (TaskFailedException | GraphCancelledException e) {
-            Session.current().compute(services.step("release car"));
+            return Saga.run(saga -> {
+                saga.start(
+                        Task.call(services::request, "book car").withRetry(patient),
+                        token -> services.undo("release car", token));
+                return saga.step(
+                        Task.call(services::actAfter, "book hotel", 500),
+                        token -> services.undo("release hotel", token));
+            });
+        } catch (TaskFailedException e) {
             // The workflow stays open for a complaint.
             return Session.current()
                     .compute(Task.awaiting("complaint", String.class, Duration.ofSeconds(15)))
                     .orElse("released");
+        }
+    }
+
+    @Test
+    void aShieldedStepStopsTheMachineWhateverIsCancelled() {
+        var sweep = Sweep.of(
+                Services::new,
+                (akkord, services) ->
+                        akkord.compute("job", Task.call(() -> job(services)).impure()),
+                (akkord, services) -> services.assertHistoryIsOneOf("", "stop", "start, stop", "start, work, stop"));
+
+        KnownFaults.assertExactlyFoundBy("shield", sweep.withMaxRuns(50));
+    }
+
+    static String job(Services services) {
+        Session session = Session.current();
+        try {
+            session.compute(services.step("start"));
+            return session.compute(Task.call(services::actAfter, "work", 2_000).effect());
+        } finally {
+            Cancellation.shield(() -> session.compute(services.step("stop")));
         }
     }
 

@@ -20,6 +20,15 @@ final class Services {
         return Task.call(this::act, action).effect();
     }
 
+    /** Returns an effect that carries out the action only if the step with this token has happened. */
+    Task<String> undo(String action, EffectToken step) {
+        return Task.call(this::actIfHappened, action, step).effect();
+    }
+
+    private String actIfHappened(String action, EffectToken step) {
+        return Sweep.request("the provider", () -> actions.containsKey(step.text()) ? act(action) : "nothing to undo");
+    }
+
     /** The hotel is always full. */
     String act(String action) {
         if (action.equals("book hotel")) {

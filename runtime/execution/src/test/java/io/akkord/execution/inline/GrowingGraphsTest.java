@@ -159,8 +159,8 @@ class GrowingGraphsTest {
 
         assertThat(session.compute(large.flatMap(GrowingGraphsTest::countAll))).isEqualTo(1_000_000);
         assertThat(session.compute(large.flatMap(GrowingGraphsTest::itself))).hasSize(1_000_000);
-        assertThatThrownBy(() -> session.compute(large.flatMap(GrowingGraphsTest::countChanged)))
-                .hasMessageContaining("at most 262144 can be added at once");
+        assertThat(session.compute(large.flatMap(GrowingGraphsTest::countChanged)))
+                .isEqualTo(1_000_000);
         assertThat(session.compute(
                         Task.call(GrowingGraphsTest::numbers, 1_000).flatMap(GrowingGraphsTest::countChanged)))
                 .isEqualTo(1_005);
@@ -208,8 +208,8 @@ class GrowingGraphsTest {
     void whatIsNoTaskOrTooMuchIsRefusedWithAdvice() {
         assertThatThrownBy(() -> session.compute(Task.literal(1).flatMap(GrowingGraphsTest::nothing)))
                 .hasMessageContaining("Task.literal(value)");
-        assertThatThrownBy(() -> session.compute(Task.literal(300_000).flatMap(GrowingGraphsTest::large)))
-                .hasMessageContaining("at most 262144 can be added at once");
+        assertThatThrownBy(() -> session.compute(Task.literal(68_000_000).flatMap(GrowingGraphsTest::large)))
+                .hasMessageContaining("at most 67108864 can be added at once");
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.akkord.simulation.workflow;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureTypes;
 import io.akkord.core.message.ToSupervisor;
@@ -139,7 +141,10 @@ final class SimMethod implements BodyWait.Suspended {
 
     private Ending asking(ToSupervisor.Diverged report) {
         rules.diverges(report);
-        return Ending.waiting(new BodyWait(report.question(), report, this, 0));
+        Deviation how = report.shape() != 0 ? Deviation.ACTS : thrown == null ? Deviation.RETURNS : Deviation.THROWS;
+        ToSupervisor question =
+                ClusterFeature.CALL_HEADERS.isIn(row.version) ? new ToSupervisor.Deviated(report, how) : report;
+        return Ending.waiting(new BodyWait(report.question(), question, this, 0));
     }
 
     /** It has no thread. */

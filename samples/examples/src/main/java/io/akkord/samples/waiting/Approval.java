@@ -1,8 +1,13 @@
 package io.akkord.samples.waiting;
 
+import io.akkord.api.Session;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import io.akkord.samples.letters.Letters;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** An order waits a week for its approval, with a reminder each day. No process has to live that long. */
 public final class Approval {
@@ -10,14 +15,24 @@ public final class Approval {
     private Approval() {}
 
     public static Task<String> of(String order, String outbox) {
-        return onDay(1, order, outbox);
+        return Task.call(Approval::run, order, outbox);
     }
 
-    private static Task<String> onDay(int day, String order, String outbox) {
-        return Task.call(Letters::post, "Please look at " + order + ", day " + day, outbox)
-                .effect()
-                .flatMap(posted -> Task.awaiting("approved", Boolean.class, Duration.ofDays(1)))
-                .flatMap(answer -> answer.map(yes -> Task.literal(yes ? "approved" : "rejected"))
-                        .orElseGet(() -> day < 7 ? onDay(day + 1, order, outbox) : Task.literal("expired")));
+    @Workflow("approval")
+    static String run(String order, String outbox) {
+        Session session = Session.current();
+        for (int day = 1; day <= 7; day++) {
+            session.compute(Task.run(Approval::remind, order, day, outbox));
+            Optional<Boolean> answer = session.compute(Task.awaiting("approved", Boolean.class, Duration.ofDays(1)));
+            if (answer.isPresent()) {
+                return answer.get() ? "approved" : "rejected";
+            }
+        }
+        return "expired";
+    }
+
+    @Step("remind")
+    static void remind(String order, int day, String outbox) throws IOException {
+        Letters.post("Please look at " + order + ", day " + day, outbox);
     }
 }

@@ -3,7 +3,9 @@ package io.akkord.samples.waiting;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import java.time.Duration;
 import org.springframework.stereotype.Service;
 
@@ -25,20 +27,25 @@ public class Subscriptions {
 
     /** The result is the number of months that were paid. */
     public GraphHandle<Integer> subscribe(String customer) {
-        return akkord.submit("subscription-" + customer, month(customer, 1));
+        return akkord.submit("subscription-" + customer, Task.call(this::run, customer));
     }
 
     public void cancel(String customer) {
         akkord.signal("subscription-" + customer, "cancelled", true);
     }
 
-    private Task<Integer> month(String customer, int month) {
-        return Task.call(this::charge, customer)
-                .effect()
-                .flatMap(receipt -> Task.awaiting("cancelled", Boolean.class, Duration.ofDays(30)))
-                .flatMap(cancelled -> cancelled.isPresent() ? Task.literal(month) : month(customer, month + 1));
+    @Workflow("subscription")
+    int run(String customer) {
+        int months = 0;
+        do {
+            akkord.compute(Task.call(this::charge, customer));
+            months++;
+        } while (akkord.compute(Task.awaiting("cancelled", Boolean.class, Duration.ofDays(30)))
+                .isEmpty());
+        return months;
     }
 
+    @Step("charge-subscription")
     String charge(String customer) {
         return payments.charge(customer, 990, EffectToken.current().text());
     }
