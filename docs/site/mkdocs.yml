@@ -102,7 +102,10 @@ nav:
           - guides/workflows/effects.md
           - guides/workflows/sagas.md
           - guides/workflows/signals.md
+          - guides/workflows/deploys.md
+          - guides/workflows/long-lives.md
           - guides/workflows/schedules.md
+          - guides/workflows/collections.md
           - guides/workflows/spring.md
       - Tables and SQL:
           - guides/tables/tables.md

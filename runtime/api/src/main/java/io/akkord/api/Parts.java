@@ -164,7 +164,7 @@ public final class Parts<T> {
      * receives the first part of each result, which typically contains statistics, and a task for each complete result.
      *
      * <p>The tasks that the operation returns can read the complete results, so the other parts are not transferred
-     * until their consumers are known. The returned tasks are limited to 256 KiB after compression.
+     * until their consumers are known. The returned tasks are limited to 64 MiB after compression.
      *
      * @param next a function that receives both lists in the order of the producers, and returns the task to continue
      *     with

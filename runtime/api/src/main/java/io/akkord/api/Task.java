@@ -598,7 +598,7 @@ public final class Task<T> {
      * }</pre>
      *
      * <p>Once the returned tasks are recorded, the operation is never called again, so it need not be deterministic.
-     * The returned tasks and their literals are limited to 256 KiB and must not reuse keys of the graph. A large
+     * The returned tasks and their literals are limited to 64 MiB and must not reuse keys of the graph. A large
      * argument that is passed unchanged to {@link #literal} does not count toward the limit and is not transferred
      * again.
      *

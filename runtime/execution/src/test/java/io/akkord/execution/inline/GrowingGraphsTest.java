@@ -160,7 +160,7 @@ class GrowingGraphsTest {
         assertThat(session.compute(large.flatMap(GrowingGraphsTest::countAll))).isEqualTo(1_000_000);
         assertThat(session.compute(large.flatMap(GrowingGraphsTest::itself))).hasSize(1_000_000);
         assertThat(session.compute(large.flatMap(GrowingGraphsTest::countChanged)))
-                .isEqualTo(1_000_000);
+                .isEqualTo(1_000_005);
         assertThat(session.compute(
                         Task.call(GrowingGraphsTest::numbers, 1_000).flatMap(GrowingGraphsTest::countChanged)))
                 .isEqualTo(1_005);
