@@ -137,7 +137,7 @@ public record GraphOptions(
      * Returns a copy with which the first failed task stops the entire graph.
      *
      * <p>By default, tasks that do not depend on the failed task continue, including waits for signals. Tasks that this
-     * option stops do not run their {@linkplain Task#onCancel cleanup}.
+     * option stops do not run their {@linkplain Task#onCancel cleanup}, but a {@link Saga} undoes its steps.
      */
     public GraphOptions withFailFast() {
         return new GraphOptions(id, sharding, ordering, durability, true, fuse, seed, weight, speculation);

@@ -39,12 +39,12 @@ public interface Session extends AutoCloseable {
      * waits, and submitted tasks continue after it returns.
      *
      * <pre>{@code
-     * static String order(String item) {
+     * public @Workflow("order") static String order(String item) {
      *   boolean approved = Session.current().compute(Task.awaiting("approved", Boolean.class));
      *   return item + (approved ? " approved" : " rejected");
      * }
      *
-     * akkord.submit("order-7", Task.call(Example::order, "tea").impure());
+     * akkord.submit("order-7", Task.call(Example::order, "tea"));
      * }</pre>
      *
      * <p>Use this session only in the task's own thread. It does not support open graphs, and its handles block as soon
@@ -53,6 +53,10 @@ public interface Session extends AutoCloseable {
      * <p>After a crash, a deployment or a failed attempt, the task is <em>replayed</em> from its first line. A replay
      * receives the recorded results, times and random values, and does not repeat signals or child graphs. If a replay
      * omits a call that had an effect, the task stops and waits for {@link GraphHandle#resolveDivergence}.
+     *
+     * <p>An effect whose {@code Task} object appears in several calls runs once, unless it is passed directly to
+     * {@code compute} each time. A call throws only when none of its effects is running any more. Use a {@link Saga} to
+     * undo steps after a failure or a cancellation.
      *
      * @throws IllegalStateException if the calling thread is not running a task
      */

@@ -664,7 +664,8 @@ public final class Task<T> {
      * waiting tasks. An effect that has already started finishes its current attempt.
      *
      * <p>An effect can therefore change an external system even after it has lost the race. To prevent that, race only
-     * timers and signals, and run the effect after the winner is known.
+     * timers and signals, and run the effect after the winner is known. A {@link Workflow} can also compute the same
+     * {@code Task} object after the race, which gives it the outcome of that one effect.
      *
      * <pre>{@code
      * Task<String> reply = Task.awaiting("reply", String.class);
