@@ -5,6 +5,7 @@ import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
@@ -13,7 +14,9 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Finds workflows and steps by their declared names. It first looks into the class that had the method when its task was made, and
  * searches the class path only if the method is no longer there. Safe for use by several threads.
  */
-final class DeclaredMethods {
+public final class DeclaredMethods {
 
     private final AllowList allowed;
     private final ClassLoader loader;
@@ -36,6 +39,13 @@ final class DeclaredMethods {
         this.loader = loader;
         this.methods = methods;
         this.codec = codec;
+    }
+
+    /** Returns a class of the loader that declares a workflow or a step. */
+    public static Optional<Class<?>> classDeclaring(Declaration wanted, ClassLoader loader) {
+        return in(DeclaringClasses.of(loader, any -> true).stream(), wanted, loader)
+                .findFirst()
+                .map(Method::getDeclaringClass);
     }
 
     /** Returns the operation that calls the declared method as this node has it. */
@@ -81,7 +91,7 @@ final class DeclaredMethods {
             methods.classOf(declared);
         }
         List<Method> named = in(Stream.of(declared.className()), wanted);
-        if (named.isEmpty()) {
+        if (named.stream().noneMatch(method -> method.getParameterCount() == parameters)) {
             named = in(classesThatDeclare().stream(), wanted);
         }
         List<Method> fitting = named.stream()
@@ -102,16 +112,41 @@ final class DeclaredMethods {
                                         + "; give each a name of its own");
     }
 
+    /** A method that repeats the annotation of the method that it overrides is called through that one. */
     private List<Method> in(Stream<String> classes, Declaration wanted) {
-        return classes.filter(name -> !name.isEmpty() && allowed.mayLoad(name))
-                .flatMap(this::methodsOf)
-                .filter(method ->
-                        Declaration.annotating(method).filter(wanted::equals).isPresent())
-                .distinct()
+        List<Method> all = in(classes.filter(name -> !name.isEmpty() && allowed.mayLoad(name)), wanted, loader)
+                .toList();
+        return all.stream()
+                .filter(method -> all.stream().noneMatch(other -> overrides(method, other)))
                 .toList();
     }
 
-    private Stream<Method> methodsOf(String className) {
+    private static Stream<Method> in(Stream<String> classes, Declaration wanted, ClassLoader loader) {
+        return classes.flatMap(name -> methodsOf(name, loader))
+                .filter(method ->
+                        Declaration.annotating(method).filter(wanted::equals).isPresent())
+                .distinct();
+    }
+
+    private static boolean overrides(Method method, Method other) {
+        return !method.equals(other)
+                && !Modifier.isStatic(other.getModifiers())
+                && !Modifier.isPrivate(other.getModifiers())
+                && other.getDeclaringClass().isAssignableFrom(method.getDeclaringClass())
+                && method.getName().equals(other.getName())
+                && Arrays.equals(method.getParameterTypes(), other.getParameterTypes());
+    }
+
+    /** Whether only one instance could run the declared method of a class, whichever of its supertypes declares it. */
+    static boolean hasOnlyInstance(Class<?> type, Declaration wanted, ProgramInstances instances) {
+        return Declaration.methodsOf(type)
+                .filter(method ->
+                        Declaration.annotating(method).filter(wanted::equals).isPresent())
+                .allMatch(
+                        method -> instances.namesOf(method.getDeclaringClass()).size() == 1);
+    }
+
+    private static Stream<Method> methodsOf(String className, ClassLoader loader) {
         try {
             return Declaration.methodsOf(Class.forName(className, false, loader)).toList().stream();
         } catch (ClassNotFoundException | LinkageError gone) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -40,6 +41,9 @@ final class DeclaringClasses {
     /** Reading the classes of these large libraries would take seconds. */
     private static final Pattern LIBRARIES = Pattern.compile(
             "(META-INF|akka|scala|kotlin|jakarta|javax|org\\.(apache|springframework|hibernate|eclipse|duckdb)|com\\.(fasterxml|google)|io\\.(netty|delta))\\..*");
+
+    /** The declaring classes of each jar that was read. Every version of sent code has the worker's jars below it. */
+    private static final Map<String, List<String>> BY_JAR = new ConcurrentHashMap<>();
 
     private final Predicate<String> isWanted;
     private final Set<String> found = new TreeSet<>();
@@ -99,10 +103,33 @@ final class DeclaringClasses {
         }
     }
 
+    /** A jar that has no wanted class is not read. */
     private void in(JarFile jar) throws IOException {
-        for (JarEntry entry : Collections.list(jar.entries())) {
-            look(entry.getName(), () -> jar.getInputStream(entry));
+        File file = new File(jar.getName());
+        String version = jar.getName() + " " + file.lastModified() + " " + file.length() + " " + jar.size();
+        List<String> declaring = BY_JAR.get(version);
+        if (declaring == null && jar.stream().anyMatch(entry -> isCandidate(classIn(entry.getName())))) {
+            DeclaringClasses whole = new DeclaringClasses(any -> true);
+            for (JarEntry entry : Collections.list(jar.entries())) {
+                whole.look(entry.getName(), () -> jar.getInputStream(entry));
+            }
+            declaring = List.copyOf(whole.found);
+            BY_JAR.put(version, declaring);
         }
+        if (declaring != null) {
+            declaring.stream().filter(isWanted).forEach(found::add);
+        }
+    }
+
+    /** Returns an empty text for a file that is no class. */
+    private static String classIn(String file) {
+        return file.endsWith(CLASS)
+                ? file.substring(0, file.length() - CLASS.length()).replace('/', '.')
+                : "";
+    }
+
+    private boolean isCandidate(String name) {
+        return !name.isEmpty() && !LIBRARIES.matcher(name).matches() && isWanted.test(name);
     }
 
     private interface Content {
@@ -110,10 +137,8 @@ final class DeclaringClasses {
     }
 
     private void look(String file, Content content) throws IOException {
-        String name = file.endsWith(CLASS)
-                ? file.substring(0, file.length() - CLASS.length()).replace('/', '.')
-                : "";
-        if (name.isEmpty() || LIBRARIES.matcher(name).matches() || !isWanted.test(name)) {
+        String name = classIn(file);
+        if (!isCandidate(name)) {
             return;
         }
         try (InputStream in = content.open()) {

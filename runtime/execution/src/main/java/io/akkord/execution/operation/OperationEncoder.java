@@ -117,6 +117,12 @@ public final class OperationEncoder implements ValueEncoder {
         if (declaration != null && ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
             return declared(declaration, operation, spec);
         }
+        if (declaration == null
+                && kind == Task.Kind.CALL
+                && !spec.lambda()
+                && !InstanceReferences.in(spec).isEmpty()) {
+            requireUndeclared(source.describe(operation), spec);
+        }
         if (spec.fingerprint() == Fingerprints.NONE
                 || spec.fingerprint() == Fingerprints.OF_NO_CODE
                 || !writesCodeFingerprints()) {
@@ -126,6 +132,21 @@ public final class OperationEncoder implements ValueEncoder {
         return spec.withFingerprint(source.codeFingerprint(form, () -> classOf(operation, spec.className())
                 .map(type -> Fingerprints.ofCode(type, spec, form))
                 .orElse(spec.fingerprint())));
+    }
+
+    /** A reference through an interface does not show the annotation of the implementation, so the task would not be an effect. */
+    private void requireUndeclared(@Nullable SerializedLambda lambda, OperationSpec spec) {
+        if (lambda == null || !ReceiverCheck.hasReceiver(lambda)) {
+            return;
+        }
+        Class<?> target = codec.instances().target(lambda.getCapturedArg(0)).getClass();
+        Declaration.find(target, lambda.getImplMethodName(), lambda.getImplMethodSignature())
+                .flatMap(Declaration::of)
+                .ifPresent(hidden -> {
+                    throw new OperationRefusedException("operation " + spec.displayName() + " is declared as the "
+                            + hidden + " only in " + target.getName() + ", but it is called through "
+                            + spec.className() + "; put the annotation on the method of that type");
+                });
     }
 
     private OperationSpec byName(Declaration.Reference reference) {
@@ -139,7 +160,7 @@ public final class OperationEncoder implements ValueEncoder {
     private OperationSpec declared(Declaration declaration, Operation operation, OperationSpec plain) {
         boolean isOnlyInstance = !InstanceReferences.in(plain).isEmpty()
                 && classOf(operation, plain.className())
-                        .filter(type -> codec.instances().namesOf(type).size() == 1)
+                        .filter(type -> DeclaredMethods.hasOnlyInstance(type, declaration, codec.instances()))
                         .isPresent();
         boolean isUnbound = ReceiverCheck.isInstanceMethod(plain.methodKind()) && plain.captured().length == 0;
         String signature = (isUnbound ? OperationSpec.RECEIVER_FIRST : "")
