@@ -101,6 +101,21 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
                 .ifPresent(replay -> replay.end("throws " + Failures.of(thrown).summary(), Deviation.THROWS));
     }
 
+    /** Asks the graph what it would say if the body departed from its earlier tries at this point. */
+    public void requireMayGoOn(String instead, Deviation how) {
+        caller.replay().ifPresent(replay -> replay.end(instead, how));
+    }
+
+    /** Whether earlier tries have made calls that this run has neither repeated nor been allowed to leave out. */
+    public boolean hasUnrepeatedCalls() {
+        return caller.replay().filter(Replay::hasSkipped).isPresent();
+    }
+
+    /** Whether the latest call is a timer that has taken the place of a recorded one with another length. */
+    public boolean hasJustChangedTimer() {
+        return caller.replay().filter(Replay::hasJustChangedTimer).isPresent();
+    }
+
     ProgramCalls programCalls() {
         return programCalls;
     }

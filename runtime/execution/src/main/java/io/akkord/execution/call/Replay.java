@@ -226,7 +226,11 @@ final class Replay {
         }
     }
 
-    private boolean hasSkipped() {
+    boolean hasJustChangedTimer() {
+        return changedTimers.containsValue(reached);
+    }
+
+    boolean hasSkipped() {
         return !unreported.isEmpty() && history.check() != ReplayCheck.NEVER;
     }
 
