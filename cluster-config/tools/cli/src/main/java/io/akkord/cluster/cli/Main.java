@@ -13,12 +13,14 @@ import io.akkord.cluster.cli.graph.ResumeCommand;
 import io.akkord.cluster.cli.graph.RetryCommand;
 import io.akkord.cluster.cli.graph.RunsCommand;
 import io.akkord.cluster.cli.graph.SignalCommand;
+import io.akkord.cluster.cli.graph.StartCommand;
 import io.akkord.cluster.cli.graph.StatusCommand;
 import io.akkord.cluster.cli.graph.SubmitCommand;
 import io.akkord.cluster.cli.graph.TaskCommand;
 import io.akkord.cluster.cli.graph.WaitCommand;
 import io.akkord.cluster.cli.journal.DiffCommand;
 import io.akkord.cluster.cli.journal.JournalCommand;
+import io.akkord.cluster.cli.journal.ReplayCheckCommand;
 import io.akkord.cluster.cli.journal.RerunCommand;
 import io.akkord.cluster.cli.node.CertsCommand;
 import io.akkord.cluster.cli.node.DoctorCommand;
@@ -65,6 +67,7 @@ public final class Main {
                 .add("nodes", () -> new NodesCommand(context))
                 .add("doctor", () -> new DoctorCommand(context))
                 .add("submit", () -> new SubmitCommand(context))
+                .add("start", () -> new StartCommand(context))
                 .add("list", () -> new ListCommand(context))
                 .add("status", () -> new StatusCommand(context))
                 .add("wait", () -> new WaitCommand(context))
@@ -85,6 +88,7 @@ public final class Main {
                 .add("simulate", () -> SimulateCommand.group(context))
                 .add("diff", () -> new DiffCommand(context))
                 .add("rerun", () -> new RerunCommand(context))
+                .add("replay-check", () -> new ReplayCheckCommand(context))
                 .add("drain", () -> new DrainCommand(context))
                 .add("upgrade", () -> new UpgradeCommand(context))
                 .add("certs", () -> new CertsCommand(context))
