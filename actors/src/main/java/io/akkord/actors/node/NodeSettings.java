@@ -101,6 +101,7 @@ public record NodeSettings(
      * Settings of a worker.
      *
      * @param slots tasks that run at the same time
+     * @param stepThreads declared steps that run at the same time outside of the slots
      * @param resources named counters that tasks may ask for
      * @param labels what it has beside its roles; tasks may ask for either
      * @param graphOrdering which graph's tasks run first
@@ -122,6 +123,7 @@ public record NodeSettings(
      */
     public record Worker(
             int slots,
+            int stepThreads,
             Map<String, Integer> resources,
             Set<String> labels,
             GraphOrdering graphOrdering,

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tasks that one slot runs one after the other, watched by one task actor. A run ends with the first task that fails,
- * or that keeps the thread while it waits. It outlives its task actor if the actor system restarts meanwhile.
+ * or that keeps the thread while it waits. It outlives its task actor if the actor system restarts meanwhile. A declared
+ * step is the only task of its run, which has a thread outside of the slots.
  */
 public final class BodyRun extends TaskRun implements TaskCarrier {
 
@@ -79,27 +80,49 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
     protected @Nullable Object run() throws Throwable {
         try (TaskEnvironment.Binding given = execution.bind(host.environment());
                 TaskOutput.Binding output = host.monitor().watch(this)) {
-            runTasks();
+            if (isFresh()) {
+                runTasks();
+            } else {
+                runStep();
+            }
         }
         return null;
     }
 
+    /** Its task actor tells the dataflow how it ended. */
+    private void runStep() throws Throwable {
+        ExecutingFile.Row noted = host.executing().row();
+        executing = noted;
+        try {
+            complete(row(), noted, wallOffset());
+        } finally {
+            if (executing != null) {
+                executing = null;
+                host.executing().giveBack();
+            }
+        }
+    }
+
+    private long wallOffset() {
+        return startMicros() - startNanos() / 1000;
+    }
+
     private void runTasks() throws Throwable {
-        long wallOffset = startMicros() - startNanos() / 1000;
+        long wallOffset = wallOffset();
         ExecutingFile.Row noted = host.executing().row();
         executing = noted;
         TaskRow next = host.supply().begin(this);
         while (next != null) {
             try {
-                next = complete(next, noted, wallOffset);
+                next = host.supply().follow(this, complete(next, noted, wallOffset));
             } catch (SuspendedException waits) {
                 next = suspend(waits);
             }
         }
     }
 
-    /** Runs a task, and returns the next one. */
-    private @Nullable TaskRow complete(TaskRow present, ExecutingFile.Row noted, long wallOffset) throws Throwable {
+    /** Runs a task, and returns the monotonic time of its end. */
+    private long complete(TaskRow present, ExecutingFile.Row noted, long wallOffset) throws Throwable {
         long began = beganNanos;
         Encoded result = compute(present, noted);
         long ended = System.nanoTime();
@@ -107,7 +130,7 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
                 wallOffset + (began - present.ranNanos()) / 1000,
                 ended - began + present.ranNanos(),
                 began - present.readyNanos());
-        return host.supply().follow(this, ended);
+        return ended;
     }
 
     /** The present body waits without this thread. The slot tells the dataflow itself if it may, and else its task actor does. */
@@ -138,8 +161,21 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
         }
         executing = null;
         host.executing().giveBack();
-        end(null, wait);
+        host.locked(() -> endWaiting(wait));
+        host.port().send(PendingSend.REPORT);
         return true;
+    }
+
+    /**
+     * Frees the slot at once, because on a busy node the way through the task actor would let only a few workflows start in a second.
+     * The run ends under the same lock, since another one may continue the body as soon as the dataflow knows.
+     */
+    private void endWaiting(SuspendedException wait) {
+        if (share == null && mayBeFollowed() && !execution.isRecalled()) {
+            host.core().waits(row(), wait.after(row().ranNanos() + System.nanoTime() - beganNanos));
+            reported();
+        }
+        end(null, wait);
     }
 
     @Override

@@ -65,7 +65,7 @@ final class Reporting {
                 || (core.hasGathered()
                         && ((next == null && awaited)
                                 || (next != null && next.expectedMicros() * 1000 > GATHER_NANOS)
-                                || (core.running() == 0 && core.tasks() == 0)
+                                || (core.busySlots() == 0 && core.tasks() == 0)
                                 || mayBringTasks(run, next, now)));
         boolean news = core.takeNewsForPeers();
         return report ? report(now) : news ? PendingSend.NEWS : PendingSend.NOTHING;
@@ -107,7 +107,7 @@ final class Reporting {
 
     /** Whether slots run the last tasks, and these are short. */
     private boolean isSoonDone(BodyRun run, @Nullable TaskRow next, long now) {
-        if (core.running() == 0 || (next == null && run.isFresh())) {
+        if (core.busySlots() == 0 || (next == null && run.isFresh())) {
             return false;
         }
         long each = (next == null ? run.row() : next).expectedMicros();

@@ -3,7 +3,9 @@ package io.akkord.actors.worker;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.TaskRow;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,9 @@ final class SlotAssignment {
     private int called;
     /** The one to be woken when the lock is given back. */
     private @Nullable BodyRun toWake;
+
+    /** The runs of steps that get their threads when the lock is given back. */
+    private List<BodyRun> toStart = List.of();
 
     /** What is to be done there may be more than one slot can do. */
     private volatile Bundle.@Nullable Share lastJoined;
@@ -216,24 +221,52 @@ final class SlotAssignment {
             run.join(share);
             run.goOnWith(next, now);
             if (isFresh) {
-                run.attachTo(attachment);
-                runs.add(run);
-                host.port().carry(run);
+                carry(run);
             }
         }
         return next;
     }
 
+    private void carry(BodyRun run) {
+        run.attachTo(attachment);
+        runs.add(run);
+        host.port().carry(run);
+    }
+
+    /** Gives each step that may start a run of its own. */
+    private void takeSteps(long now) {
+        List<BodyRun> taken = new ArrayList<>(toStart);
+        toStart = taken;
+        for (TaskRow step = core.takeStep(); step != null; step = core.takeStep()) {
+            BodyRun run = new BodyRun(host);
+            run.goOnWith(step, now);
+            taken.add(run);
+            carry(run);
+        }
+    }
+
+    /** The runs of steps that are to get their threads now that the lock is free. */
+    List<BodyRun> takeStarted() {
+        List<BodyRun> started = toStart;
+        if (!started.isEmpty()) {
+            toStart = List.of();
+        }
+        return started;
+    }
+
     /**
      * Gives what is ready to slots that wait awake, and calls one that sleeps unless those that run will do it sooner. That one
-     * calls the next when it looks.
+     * calls the next when it looks. Steps need no slot, and start at once.
      */
     void callIfWorth(long now) {
+        if (core.hasStep() && !host.isClosed()) {
+            takeSteps(now);
+        }
         while (toWake == null
-                && called + core.running() < slots
+                && called + core.busySlots() < slots
                 && core.hasReady()
                 && host.emptySlots().isEmpty()) {
-            boolean somebodyLooks = called > 0 || (core.running() > 0 && !waiting.isEmpty());
+            boolean somebodyLooks = called > 0 || (core.busySlots() > 0 && !waiting.isEmpty());
             if (somebodyLooks && !waiting.isWorthACall(core.readyMicros() * 1000)) {
                 return;
             }

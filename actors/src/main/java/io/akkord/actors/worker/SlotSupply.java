@@ -2,6 +2,7 @@ package io.akkord.actors.worker;
 
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.state.TaskRow;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +75,13 @@ final class SlotSupply {
 
     private void unlock() {
         BodyRun run = assignment.takeCalled();
+        List<BodyRun> steps = assignment.takeStarted();
         lock.unlock();
         if (run != null) {
             run.wake(host.slots());
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            host.slots().startStep(steps.get(i));
         }
     }
 

@@ -106,7 +106,8 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
 
         ValueCodec codec = codec(ProgramCode.NONE);
         this.foundDead = new ExecutingFiles(settings.storage().executing()).all();
-        this.executing = ExecutingFile.open(settings.storage().executing(), workerId, worker.slots());
+        this.executing =
+                ExecutingFile.open(settings.storage().executing(), workerId, worker.slots() + worker.stepThreads());
         this.slots = new SlotExecutor(worker.slots(), userClasses);
         this.parked = new ParkedBodies(worker.waitingLimit());
         this.results = new ResultStore(
@@ -128,6 +129,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
         this.core = new WorkerCore(
                 new WorkerSettings(
                         worker.slots(),
+                        worker.runTasks() ? worker.stepThreads() : 0,
                         worker.resources(),
                         worker.unrecordedLimit(),
                         worker.unrecordedBytes(),
@@ -358,7 +360,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     public WorkerMetrics figures() {
         int[] counts = new int[2];
         locked(() -> {
-            counts[0] = Math.min(core.running(), slots.slots());
+            counts[0] = Math.min(core.busySlots(), slots.slots());
             counts[1] = core.tasks();
         });
         return new WorkerMetrics(

@@ -90,6 +90,7 @@ public final class TestSettings {
                         retention),
                 new NodeSettings.Worker(
                         2,
+                        200,
                         Map.of("gpu", 1),
                         Set.of("ssd"),
                         GraphOrdering.FAIR_SHARE,

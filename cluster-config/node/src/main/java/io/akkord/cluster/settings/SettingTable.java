@@ -65,6 +65,7 @@ public final class SettingTable {
     static final Count SNAPSHOT_EVERY = count("coordinator.snapshot-every", 10, 1_000_000);
 
     static final Count SLOTS = count("worker.slots", 0, 1_024);
+    static final Count STEP_THREADS = count("worker.step-threads", 1, 10_000);
     static final Counts RESOURCES = new Counts("akkord.worker.resources", 1, 1_000_000);
     static final Texts LABELS = new Texts("akkord.worker.labels", "a list of names, or a comma-separated string");
     static final Choice GRAPH_ORDERING = new Choice(
@@ -170,6 +171,7 @@ public final class SettingTable {
             LOCK_LEASE,
             SNAPSHOT_EVERY,
             SLOTS,
+            STEP_THREADS,
             RESOURCES,
             LABELS,
             GRAPH_ORDERING,

@@ -266,6 +266,7 @@ public final class SettingsReader {
         Runtime machine = Runtime.getRuntime();
         return new NodeSettings.Worker(
                 slots == 0 ? machine.availableProcessors() : slots,
+                checked.count(SettingTable.STEP_THREADS),
                 checked.counts(SettingTable.RESOURCES),
                 Set.copyOf(new TreeSet<>(checked.texts(SettingTable.LABELS))),
                 graphOrdering(checked.choice(SettingTable.GRAPH_ORDERING)),

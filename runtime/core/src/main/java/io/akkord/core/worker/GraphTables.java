@@ -13,8 +13,10 @@ final class GraphTables {
     private final WorkerPort port;
     private final InputSources sources;
     private final ReturnedTasks givingBack;
+    private final boolean hasStepThreads;
 
-    GraphTables(WorkerPort port, InputSources sources, ReturnedTasks givingBack) {
+    GraphTables(WorkerPort port, InputSources sources, ReturnedTasks givingBack, boolean hasStepThreads) {
+        this.hasStepThreads = hasStepThreads;
         this.port = port;
         this.sources = sources;
         this.givingBack = givingBack;
@@ -46,6 +48,11 @@ final class GraphTables {
     }
 
     private void defineOperations(WorkerGraph graph, ToWorker.DefineOperations define) {
+        for (int i = 0; i < define.operations().size(); i++) {
+            graph.stepOperations.set(
+                    define.first() + i,
+                    hasStepThreads && define.operations().get(i).isStep());
+        }
         long[] present = port.defineOperations(graph.id, define.first(), define.operations());
         graph.code.compare(define.first(), define.operations(), present).ifPresent(report -> {
             port.toSupervisor(graph.id, report);

@@ -79,7 +79,7 @@ public final class WorkerCore {
         this.executionReports = new ExecutionReports(port);
         this.reachReports = new UnreachableWorkers(port, sources);
         this.givingBack = new ReturnedTasks(port, inputs);
-        this.tables = new GraphTables(port, sources, givingBack);
+        this.tables = new GraphTables(port, sources, givingBack, settings.stepThreads() > 0);
     }
 
     /** A message of a graph's supervisor. */
@@ -130,6 +130,7 @@ public final class WorkerCore {
             graph.mayLeave = true;
         } else if (message instanceof ToWorker.RemainingWork remaining) {
             graph.ready.remainingMicros = remaining.micros();
+            graph.readySteps.remainingMicros = remaining.micros();
         } else if (message instanceof ToWorker.CloseGraph) {
             close(graph);
         } else {
@@ -159,6 +160,7 @@ public final class WorkerCore {
         graph.exchanges.clear();
         graph.ordering = open.ordering();
         graph.ready.weight = open.weight();
+        graph.readySteps.weight = open.weight();
         // Addresses come again, and with them the inputs are asked for again: links to others may be new too.
         graph.workers.clear();
         graph.mayLeave = false;
@@ -383,6 +385,16 @@ public final class WorkerCore {
         return slots.take();
     }
 
+    /** As {@link #take}, for a declared step, which is to run on a thread outside of the slots. */
+    public @Nullable TaskRow takeStep() {
+        return slots.takeStep();
+    }
+
+    /** Whether {@link #takeStep} may give a step now. */
+    public boolean hasStep() {
+        return slots.hasStep();
+    }
+
     /** As {@link #take}, for a slot that goes on without a new begin: null also if what comes first wants one of its own. */
     public @Nullable TaskRow takeNext() {
         return slots.takeNext();
@@ -448,9 +460,14 @@ public final class WorkerCore {
         return tasks;
     }
 
-    /** Tasks whose bodies run or wait for a slot. */
+    /** Tasks whose bodies run, in slots or as steps. */
     public int running() {
         return slots.running();
+    }
+
+    /** Slots that have a task. */
+    public int busySlots() {
+        return slots.busy();
     }
 
     /** Whether a task has ended well since {@link #report} was called last. */

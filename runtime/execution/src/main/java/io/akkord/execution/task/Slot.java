@@ -9,37 +9,53 @@ final class Slot extends Thread {
 
     private final SlotExecutor executor;
     private final int number;
+    private final boolean isForSteps;
+
+    /** The step for which this thread was made, until it begins. */
+    private @Nullable TaskRun first;
+
     private @Nullable TaskRun current;
     private boolean retired;
     private boolean lent;
 
     Slot(SlotExecutor executor, int number) {
-        super("akkord-slot-" + number);
+        this(executor, number, null);
+    }
+
+    /** Any thread may start a step, so the thread for it inherits no thread-local values. */
+    private Slot(SlotExecutor executor, int number, @Nullable TaskRun step) {
+        super(null, null, (step == null ? "akkord-slot-" : "akkord-step-") + number, 0, step == null);
+        this.isForSteps = step != null;
+        this.first = step;
         this.executor = executor;
         this.number = number;
         setDaemon(true);
         setContextClassLoader(executor.loader());
     }
 
-    int number() {
-        return number;
+    /** Makes a thread that begins with this step, and ends when no further one comes. */
+    static Slot forSteps(SlotExecutor executor, int number, TaskRun step) {
+        return withoutCallers(() -> new Slot(executor, number, step));
     }
 
     @Override
     public void run() {
-        while (!executor.isClosed() && next()) {
+        while ((first != null || !executor.isClosed()) && next()) {
             tidy();
         }
     }
 
-    /** Runs the next body; false if this thread was given up meanwhile. */
+    /** Runs the next body; false if this thread was given up meanwhile, or is not needed any more. */
     private boolean next() {
         TaskRun run;
         try {
-            run = executor.take();
+            run = take();
         } catch (InterruptedException e) {
             // Somebody other than the run's owner interrupted this thread: a slot only ends when its executor does.
             return true;
+        }
+        if (run == null) {
+            return false;
         }
         begin(run);
         runBehindBoundary(run);
@@ -50,6 +66,15 @@ final class Slot extends Thread {
             return false;
         }
         return true;
+    }
+
+    private @Nullable TaskRun take() throws InterruptedException {
+        if (!isForSteps) {
+            return executor.take();
+        }
+        TaskRun step = first;
+        first = null;
+        return step == null ? executor.takeStep() : step;
     }
 
     private static void runBehindBoundary(TaskRun run) {
@@ -85,7 +110,7 @@ final class Slot extends Thread {
             return false;
         }
         try {
-            successor().start();
+            replace();
         } catch (OutOfMemoryError noThread) {
             return false;
         }
@@ -95,10 +120,17 @@ final class Slot extends Thread {
         return true;
     }
 
+    /** Starts the thread that takes the place of this one. Threads for steps are made when they are needed. */
+    void replace() {
+        if (!isForSteps) {
+            withoutCallers(() -> new Slot(executor, number)).start();
+        }
+    }
+
     /** Up to Java 23 a new thread keeps the class loaders of all callers, and hands them on to the threads that it starts. */
     @SuppressWarnings("removal") // nothing else leaves the callers out
-    private Slot successor() {
-        return AccessController.doPrivileged((PrivilegedAction<Slot>) () -> new Slot(executor, number));
+    private static Slot withoutCallers(PrivilegedAction<Slot> maker) {
+        return AccessController.doPrivileged(maker);
     }
 
     boolean isOf(SlotExecutor slots) {

@@ -2,20 +2,28 @@ package io.akkord.execution.task;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The slots of one worker: a fixed number of daemon threads that run bodies one after the other from one queue, first
  * come first served. The queue has no bound of its own; the caller submits no more than it wants to have queued. Slots
- * live apart from any actor system. All methods may be called from any thread.
+ * live apart from any actor system. Steps run on further threads, which are made on demand and end when they are idle. All
+ * methods may be called from any thread.
  */
 public final class SlotExecutor implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(SlotExecutor.class);
 
+    private static final long IDLE_STEP_SECONDS = 10;
+
     private final BlockingQueue<TaskRun> queue = new LinkedBlockingQueue<>();
+    private final BlockingQueue<TaskRun> toIdleStepThread = new SynchronousQueue<>();
+    private final AtomicInteger stepThreadsMade = new AtomicInteger();
     private final AtomicInteger idle = new AtomicInteger();
     private final ClassLoader loader;
     private final int slots;
@@ -58,6 +66,23 @@ public final class SlotExecutor implements AutoCloseable {
         }
     }
 
+    /** As {@link #submit}, but the run begins at once on a thread outside of the slots. The caller limits the number of such runs. */
+    public void startStep(TaskRun run) {
+        run.queued();
+        if (closed) {
+            run.cancel();
+        } else if (!toIdleStepThread.offer(run)) {
+            try {
+                Slot.forSteps(this, stepThreadsMade.getAndIncrement(), run).start();
+            } catch (OutOfMemoryError noThread) {
+                log.warn(
+                        "a step waits for a slot because no thread can be made for it ({}); lower akkord.worker.step-threads",
+                        noThread.getMessage());
+                submit(run);
+            }
+        }
+    }
+
     /** Runs that wait for a slot, cancelled ones that no slot has met yet included. */
     public int queued() {
         return queue.size();
@@ -80,7 +105,7 @@ public final class SlotExecutor implements AutoCloseable {
                 slot.getName(),
                 leakedSlots,
                 stuckSlots);
-        new Slot(this, slot.number()).start();
+        slot.replace();
         return true;
     }
 
@@ -111,6 +136,12 @@ public final class SlotExecutor implements AutoCloseable {
         }
     }
 
+    /** Returns null if no step has come for a while. */
+    @Nullable
+    TaskRun takeStep() throws InterruptedException {
+        return toIdleStepThread.poll(IDLE_STEP_SECONDS, TimeUnit.SECONDS);
+    }
+
     /** How many slots have nothing to run at this moment. */
     public int idleSlots() {
         return Math.max(0, idle.get() - queue.size());
@@ -138,6 +169,9 @@ public final class SlotExecutor implements AutoCloseable {
         }
         for (int i = 0; i < slots; i++) {
             queue.add(new Wake());
+        }
+        while (toIdleStepThread.offer(new Wake())) {
+            // Each offer wakes one thread.
         }
     }
 

@@ -89,6 +89,11 @@ public record SchedulerSettings(
         return horizonMicros / 8;
     }
 
+    /** Declared steps that a worker may have beside its window. */
+    public int stepWindow() {
+        return Math.max(1, window / 8);
+    }
+
     /** What a task is taken to run before anything is known: a worker so gets four for each slot. */
     public long guessMicros() {
         return Math.max(1, horizonMicros / 4);

@@ -27,9 +27,14 @@ final class DispatchOrder {
     private final RankTable ranks;
     private final MemoryPressure pressure;
     private final IntPredicate tooLong;
+    private final IntPredicate isStep;
     private final IntHeap ready;
     private final IntHeap ahead;
     private final IntHeap lateRoots;
+
+    /** Declared steps that are ready. They need no slot, so they are kept out of the order. */
+    private final IntList steps = new IntList();
+
     /** Dispatchable tasks with an input that is to be dispatched again first. */
     private final IntList blocked = new IntList();
 
@@ -41,7 +46,9 @@ final class DispatchOrder {
      * @param tooLong tasks that are not dispatched ahead of their readiness: effects, exchanges, their readers, and those which while they wait would
      *     share their worker with what it could run instead, and then have to wait for each other's end
      */
-    DispatchOrder(GraphView state, RankTable ranks, MemoryPressure pressure, IntPredicate tooLong) {
+    DispatchOrder(
+            GraphView state, RankTable ranks, MemoryPressure pressure, IntPredicate tooLong, IntPredicate isStep) {
+        this.isStep = isStep;
         this.pressure = pressure;
         this.tooLong = tooLong;
         this.state = state;
@@ -104,7 +111,7 @@ final class DispatchOrder {
                 continue;
             }
             ranks.arrived(task);
-            if (sortRoots && isRoot(task)) {
+            if (sortRoots && isRoot(task) && !isStep.test(task)) {
                 fresh.add(task);
             } else {
                 offer(task);
@@ -143,7 +150,9 @@ final class DispatchOrder {
     }
 
     private void offer(int task) {
-        if (isRoot(task)) {
+        if (isStep.test(task)) {
+            becameReady(task);
+        } else if (isRoot(task)) {
             lateRoots.add(task);
         } else {
             (tasks.openInputs(task) == 0 ? ready : ahead).add(task);
@@ -188,9 +197,19 @@ final class DispatchOrder {
 
     /** The last input of a task is recorded. */
     void becameReady(int task) {
-        if (isNew(task)) {
-            ready.add(task);
+        if (!isNew(task)) {
+            return;
         }
+        if (!isStep.test(task)) {
+            ready.add(task);
+        } else if (tasks.openInputs(task) == 0) {
+            steps.add(task);
+        }
+    }
+
+    /** Takes the steps that have become ready, or were put back. */
+    int[] drainSteps() {
+        return steps.drain();
     }
 
     /** The best task that may go now; {@link #NONE} if there is none. */

@@ -29,6 +29,9 @@ final class DispatchPolicy implements StateWatcher {
     /** Tasks that wait for one of the workers that their options allow, by set. */
     final WaitingTasks bySet;
 
+    /** Steps that wait until one of the workers that their options allow takes more, by set. */
+    final WaitingTasks steps;
+
     final LiveCandidates candidates;
     /** Tasks that must be dispatched again, smallest number first; some may not have to any more. */
     final IntHeap queued = new IntHeap((task, other) -> task < other);
@@ -52,9 +55,11 @@ final class DispatchPolicy implements StateWatcher {
                         || gate.guards(task)
                         || state.graph().exchanges().contains(task)
                         || state.graph().exchanges().ranges(task) > 0
-                        || costs.runMicros(task) > settings.horizonMicros());
+                        || costs.runMicros(task) > settings.horizonMicros(),
+                ledger::isStep);
         this.byWorker = new WaitingTasks(state, order, ranks);
         this.bySet = new WaitingTasks(state, order, ranks);
+        this.steps = new WaitingTasks(state, order, ranks);
         this.candidates = new LiveCandidates(state, settings, costs, ledger, byWorker);
         appended(0);
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
@@ -88,12 +93,11 @@ final class DispatchPolicy implements StateWatcher {
         if (changed) {
             order.putBack(byWorker.drain());
             order.putBack(bySet.drain());
+            order.putBack(steps.drain());
             pressure.memory(sessions.memoryBytes());
         }
         if (ranks.refresh()) {
-            order.reorder();
-            byWorker.reorder();
-            bySet.reorder();
+            reorder();
         }
         if (someUnqueued) {
             someUnqueued = false;
@@ -101,6 +105,13 @@ final class DispatchPolicy implements StateWatcher {
         }
         order.putBack(gate.drainOpened());
         return changed;
+    }
+
+    private void reorder() {
+        order.reorder();
+        byWorker.reorder();
+        bySet.reorder();
+        steps.reorder();
     }
 
     /** Tasks of a row of the options table that wait for a worker which may run them. */
@@ -124,9 +135,7 @@ final class DispatchPolicy implements StateWatcher {
         ledger.grow();
         pressure.grow();
         if (ranks.grow(first)) {
-            order.reorder();
-            byWorker.reorder();
-            bySet.reorder();
+            reorder();
         }
         order.grow(first);
         gate.appended(first);

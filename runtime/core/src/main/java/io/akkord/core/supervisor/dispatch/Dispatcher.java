@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Progress rule: a task is dispatched only when each of its inputs is recorded or dispatched, so what is dispatched is
  * always closed downwards; queued ones (lost, or needed by lineage) go first, smallest number first, and may exceed a
  * window. So some dispatched task can always run. Which of the new tasks is next says {@link DispatchOrder}.
+ *
+ * <p>Declared steps need no slot and no credit. Each goes to the worker that has the fewest, in a window of their own.
  */
 public final class Dispatcher {
 
@@ -102,6 +104,7 @@ public final class Dispatcher {
             return;
         }
         dispatchQueued(plan);
+        dispatchSteps(plan);
         dispatchWaiting(plan);
         fill(plan, Credit.IDLE);
         fill(plan, Credit.ROOM);
@@ -251,6 +254,9 @@ public final class Dispatcher {
                 return choice.choose(near, plan.candidates.startMicros(near), Long.MAX_VALUE);
             }
         }
+        if (plan.ledger.isStep(task) && chooseForStep(plan, task)) {
+            return true;
+        }
         if (state.tasks().has(task, TaskTable.RETRACTED)) {
             plan.candidates.look(Credit.IDLE);
             if (rule().place(task, plan.candidates, choice)) {
@@ -262,6 +268,28 @@ public final class Dispatcher {
             noWorker(plan, task);
         }
         return best >= 0 && choice.choose(best, plan.candidates.startMicros(best), Long.MAX_VALUE);
+    }
+
+    private void dispatchSteps(DispatchPolicy plan) {
+        for (int step : plan.order.drainSteps()) {
+            plan.steps.put(plan.candidates.setOf(step), step);
+        }
+        if (!plan.steps.isEmpty()) {
+            for (int set : plan.steps.places()) {
+                dispatchSteps(plan, set);
+            }
+        }
+    }
+
+    private void dispatchSteps(DispatchPolicy plan, int set) {
+        for (int step = plan.steps.peek(set, true); step != DispatchOrder.NONE; step = plan.steps.peek(set, true)) {
+            int best = plan.candidates.withFewestSteps(set);
+            if (best >= 0 && (!plan.candidates.takesStep(best) || share.holdsBack())) {
+                return;
+            }
+            plan.steps.take(set, step);
+            place(plan, step);
+        }
     }
 
     private void fill(DispatchPolicy plan, Credit credit) {
@@ -300,7 +328,7 @@ public final class Dispatcher {
     }
 
     private void choose(DispatchPolicy plan, int task) {
-        if (rule().place(task, plan.candidates, choice)) {
+        if (plan.ledger.isStep(task) ? chooseForStep(plan, task) : rule().place(task, plan.candidates, choice)) {
             add(plan, task, GraphEvent.TasksDispatched.REASON_FIRST);
         } else if (choice.candidate >= 0) {
             plan.byWorker.put(choice.candidate, task);
@@ -312,6 +340,12 @@ public final class Dispatcher {
                 noWorker(plan, task);
             }
         }
+    }
+
+    /** Fails only if no worker may run the step. */
+    private boolean chooseForStep(DispatchPolicy plan, int step) {
+        choice.choose(plan.candidates.withFewestSteps(plan.candidates.setOf(step)), 0, Long.MAX_VALUE);
+        return choice.candidate >= 0;
     }
 
     /** No worker may run a task: by its options, or else because none has its code. */

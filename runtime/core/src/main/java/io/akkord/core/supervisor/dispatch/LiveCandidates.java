@@ -258,6 +258,23 @@ final class LiveCandidates extends TasksToPlace {
         return best;
     }
 
+    /** The member of a set that has the fewest steps, and the earlier one of equals; -1 if the set is empty. Linear. */
+    int withFewestSteps(int set) {
+        int best = -1;
+        for (int member : allowed.get(set).members) {
+            best = best < 0 || steps(member) < steps(best) ? member : best;
+        }
+        return best;
+    }
+
+    boolean takesStep(int candidate) {
+        return steps(candidate) < settings.stepWindow();
+    }
+
+    private int steps(int candidate) {
+        return ledger.steps(workers[candidate]);
+    }
+
     WorkerSession session(int candidate) {
         return live.get(candidate);
     }

@@ -179,6 +179,9 @@ public final class PlacementReplay {
         if (reason == TasksDispatched.REASON_SPECULATIVE) {
             return Optional.of((int) (state.workers().inFlight(session.worker) * 1000L / session.info.slots()));
         }
+        if (state.graph().operation(task).isStep()) {
+            return Optional.of(0);
+        }
         if (reason != TasksDispatched.REASON_FIRST) {
             return Optional.of(clamped(candidates.startMicros(0)));
         }
@@ -192,6 +195,10 @@ public final class PlacementReplay {
 
     private int chosenAgain(int task) {
         LiveCandidates candidates = load().candidates(sessions);
+        if (state.graph().operation(task).isStep()) {
+            int best = candidates.withFewestSteps(candidates.setOf(task));
+            return best < 0 ? -1 : candidates.worker(best);
+        }
         Placement.Choice choice = new Placement.Choice();
         for (LiveCandidates.Credit credit : LiveCandidates.Credit.values()) {
             candidates.look(credit);

@@ -30,11 +30,16 @@ final class PolicyInspector {
         int workers = state.workers().count();
         int[] ready = new int[workers];
         int[] inFlight = new int[workers];
+        int[] steps = new int[workers];
         long[] micros = new long[workers];
         long[] readyMicros = new long[workers];
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
             for (int worker : workersOf(task)) {
                 if (policy.ledger.isLent(task, worker)) {
+                    continue;
+                }
+                if (policy.ledger.isStep(task)) {
+                    steps[worker]++;
                     continue;
                 }
                 long cost = policy.ledger.countedMicros(task);
@@ -47,6 +52,7 @@ final class PolicyInspector {
         }
         for (int worker = 0; worker < workers; worker++) {
             compare("ready at worker " + worker, policy.ledger.ready(worker), ready[worker]);
+            compare("steps at worker " + worker, policy.ledger.steps(worker), steps[worker]);
             compare("in flight at worker " + worker, policy.ledger.inFlight(worker), inFlight[worker]);
             compare("work at worker " + worker, policy.ledger.micros(worker), micros[worker]);
             compare("ready work at worker " + worker, policy.ledger.readyMicros(worker), readyMicros[worker]);

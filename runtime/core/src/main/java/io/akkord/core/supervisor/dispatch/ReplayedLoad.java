@@ -29,7 +29,8 @@ final class ReplayedLoad implements StateWatcher {
         RankTable ranks = new RankTable(state, costs, settings);
         this.nobodyWaits = new WaitingTasks(
                 state,
-                new DispatchOrder(state, ranks, new MemoryPressure(state, costs, settings), task -> false),
+                new DispatchOrder(
+                        state, ranks, new MemoryPressure(state, costs, settings), task -> false, ledger::isStep),
                 ranks);
         appended(0);
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {

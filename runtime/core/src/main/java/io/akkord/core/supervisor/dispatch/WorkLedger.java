@@ -3,13 +3,15 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
  * What is with each worker, by worker number: how many of its tasks can run, how many wait, and the expected work of
  * all. Kept as tasks come and go; a task is taken off with what it was counted with. One whose body waits has lent its
- * place, and counts for nothing. Policy, not truth.
+ * place, and counts for nothing. Declared steps take no slots, so they are counted apart from all that.
+ * Policy, not truth.
  */
 final class WorkLedger {
 
@@ -18,6 +20,9 @@ final class WorkLedger {
     private final GraphView state;
     private final ExpectedCosts costs;
     private final Set<Place> lent = new HashSet<>();
+    private final BitSet stepOperations = new BitSet();
+    private int knownOperations;
+    private int[] steps = {};
     private byte[] counted = {};
     private int[] ready = {};
     private int[] waiting = {};
@@ -31,16 +36,25 @@ final class WorkLedger {
 
     /** Makes room for all tasks and workers of the graph. */
     void grow() {
+        for (; knownOperations < state.graph().operationCount(); knownOperations++) {
+            stepOperations.set(
+                    knownOperations, state.graph().operationAt(knownOperations).isStep());
+        }
         if (state.tasks().capacity() > counted.length) {
             counted = Arrays.copyOf(counted, state.tasks().capacity());
         }
         if (state.workers().count() > ready.length) {
             int length = Math.max(state.workers().count(), ready.length * 2);
             ready = Arrays.copyOf(ready, length);
+            steps = Arrays.copyOf(steps, length);
             waiting = Arrays.copyOf(waiting, length);
             micros = Arrays.copyOf(micros, length);
             readyMicros = Arrays.copyOf(readyMicros, length);
         }
+    }
+
+    boolean isStep(int task) {
+        return !stepOperations.isEmpty() && stepOperations.get(state.graph().operationRow(task));
     }
 
     void dispatched(int task, int worker) {
@@ -49,6 +63,10 @@ final class WorkLedger {
     }
 
     private void count(int task, int worker) {
+        if (isStep(task)) {
+            steps[worker]++;
+            return;
+        }
         boolean isReady = state.tasks().openInputs(task) == 0;
         addCost(task, worker, isReady);
         if (isReady) {
@@ -76,7 +94,7 @@ final class WorkLedger {
     }
 
     private void addCost(int task, int worker, boolean isReady) {
-        long cost = isLent(task, worker) ? 0 : CostClass.value(counted[task]);
+        long cost = isLent(task, worker) || isStep(task) ? 0 : CostClass.value(counted[task]);
         micros[worker] += cost;
         readyMicros[worker] += isReady ? cost : 0;
     }
@@ -84,7 +102,7 @@ final class WorkLedger {
     /** A second attempt counts as the first one did, so that each is taken off again exactly. */
     void copied(int task, int worker) {
         addCost(task, worker, true);
-        ready[worker]++;
+        (isStep(task) ? steps : ready)[worker]++;
     }
 
     void setLent(int task, int worker, boolean isLent) {
@@ -107,6 +125,10 @@ final class WorkLedger {
     }
 
     private void takeOff(int task, int worker) {
+        if (isStep(task)) {
+            steps[worker]--;
+            return;
+        }
         long cost = CostClass.value(counted[task]);
         micros[worker] -= cost;
         if (state.tasks().openInputs(task) == 0) {
@@ -119,7 +141,7 @@ final class WorkLedger {
 
     /** The last input of a task that the worker has is recorded. */
     void becameReady(int task, int worker) {
-        if (isLent(task, worker)) {
+        if (isLent(task, worker) || isStep(task)) {
             return;
         }
         waiting[worker]--;
@@ -137,9 +159,13 @@ final class WorkLedger {
         return ready[worker];
     }
 
-    /** Those of all workers. */
+    /** Those of all workers, and their steps. */
     int ready() {
-        return Arrays.stream(ready).sum();
+        return Arrays.stream(ready).sum() + Arrays.stream(steps).sum();
+    }
+
+    int steps(int worker) {
+        return steps[worker];
     }
 
     int inFlight(int worker) {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Ready tasks that wait for their limits; they have no slot meanwhile. Of those with the same limits as many ask as there are slots, the
+ * Ready tasks that wait for their limits; they have no slot meanwhile. Of those with the same limits as many ask as can run here, the
  * rest by their {@link Precedence} behind them, so that a worker takes no places that it cannot use. A task that goes before one
  * which is still asking takes over its turn.
  */
@@ -36,17 +36,31 @@ public final class Permits {
                 Comparator.comparing(Waiter::precedence).thenComparingLong(Waiter::arrival);
     }
 
+    /** Tasks stand in one line if they have the same limits and need the same kind of thread. */
+    private record Kind(List<Limit> limits, boolean isStep) {
+        static Kind of(TaskRow row) {
+            return new Kind(row.options().limits(), row.isStep());
+        }
+    }
+
     private static final class Line {
+        /** So many may ask at a time. */
+        final int width;
+
         /** They have asked for a permit, and may have it, or run by it. */
         final Map<TaskRow, Waiter> asking = new LinkedHashMap<>();
 
         final NavigableSet<Waiter> behind = new TreeSet<>(Waiter.ORDER);
+
+        Line(int width) {
+            this.width = width;
+        }
     }
 
     private final WorkerPort port;
-    private final int slots;
+    private final WorkerSettings settings;
     private final Consumer<TaskRow> ready;
-    private final Map<List<Limit>, Line> lines = new LinkedHashMap<>();
+    private final Map<Kind, Line> lines = new LinkedHashMap<>();
     private final Map<WorkerGraph, Set<TaskRow>> waiting = new LinkedHashMap<>();
     private final Set<WorkerGraph> untold = new LinkedHashSet<>();
 
@@ -55,9 +69,9 @@ public final class Permits {
 
     private long arrivals;
 
-    Permits(WorkerPort port, int slots, Consumer<TaskRow> ready) {
+    Permits(WorkerPort port, WorkerSettings settings, Consumer<TaskRow> ready) {
         this.port = port;
-        this.slots = slots;
+        this.settings = settings;
         this.ready = ready;
     }
 
@@ -67,7 +81,8 @@ public final class Permits {
             return true;
         }
 
-        Line line = lines.computeIfAbsent(row.options().limits(), limits -> new Line());
+        Line line = lines.computeIfAbsent(
+                Kind.of(row), kind -> new Line(kind.isStep() ? settings.stepThreads() : settings.slots()));
         if (!line.asking.containsKey(row)) {
             row.permit = null;
             Waiter waiter = new Waiter(row, row.precedence(), arrivals++);
@@ -87,7 +102,7 @@ public final class Permits {
     }
 
     private void displaceFor(Waiter newcomer, Line line) {
-        if (line.asking.size() < slots) {
+        if (line.asking.size() < line.width) {
             return;
         }
         line.asking.values().stream()
@@ -106,7 +121,7 @@ public final class Permits {
     }
 
     private void moveUp(Line line) {
-        while (!line.behind.isEmpty() && line.asking.size() < slots) {
+        while (!line.behind.isEmpty() && line.asking.size() < line.width) {
             Waiter next = Objects.requireNonNull(line.behind.pollFirst());
             if (!next.row().gone) {
                 next.row().permit = port.permit(next.row().options().limits(), next.precedence());
@@ -117,12 +132,12 @@ public final class Permits {
 
     /** A task has left its slot, or will never have one. */
     public void left(TaskRow row) {
-        Line line = row.permit == null ? null : lines.get(row.options().limits());
+        Line line = row.permit == null ? null : lines.get(Kind.of(row));
         if (line != null && line.asking.remove(row) != null) {
             Objects.requireNonNull(row.permit).leave();
             moveUp(line);
             if (line.asking.isEmpty()) {
-                lines.remove(row.options().limits());
+                lines.remove(Kind.of(row));
             }
         }
     }

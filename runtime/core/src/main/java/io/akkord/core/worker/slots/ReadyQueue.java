@@ -30,9 +30,18 @@ final class ReadyQueue {
     private long arrivals;
     private long sequence;
 
+    /** A task that has its resources already, and so comes first. */
+    private @Nullable TaskRow favoured;
+
     ReadyQueue(Map<String, Integer> resources, GraphOrdering ordering) {
         this.free = new HashMap<>(resources);
         this.ordering = ordering;
+    }
+
+    /** Makes a queue that takes from the same resources as another one. */
+    ReadyQueue(ReadyQueue other) {
+        this.free = other.free;
+        this.ordering = other.ordering;
     }
 
     void add(TaskRow row) {
@@ -51,7 +60,7 @@ final class ReadyQueue {
     }
 
     private void put(Entry entry) {
-        GraphQueue queue = entry.row().graph.ready;
+        GraphQueue queue = entry.row().queue();
         if (!queue.listed) {
             queue.listed = true;
             shares.join(queue);
@@ -68,6 +77,12 @@ final class ReadyQueue {
      */
     @Nullable
     TaskRow poll(boolean onlyRepeated) {
+        TaskRow first = favoured;
+        if (first != null) {
+            favoured = null;
+            begin(first.queue(), first);
+            return first;
+        }
         for (GraphQueue queue = next(onlyRepeated); queue != null; queue = next(onlyRepeated)) {
             Entry entry = queue.peek(onlyRepeated);
             if (entry == null) {
@@ -134,7 +149,7 @@ final class ReadyQueue {
 
     /** A task that was taken has run for so long; nothing if it has not run. */
     void ran(TaskRow row, long micros) {
-        GraphQueue queue = row.graph.ready;
+        GraphQueue queue = row.queue();
         shares.ran(queue, row.chargedMicros, micros);
         row.chargedMicros = micros;
         queue.meanMicros = Math.max(1, queue.meanMicros == 0 ? micros : (queue.meanMicros * 7 + micros) / 8);
@@ -142,6 +157,9 @@ final class ReadyQueue {
 
     /** Whether {@link #poll} would find nothing; tasks whose resources are taken do not count. */
     boolean isEmpty(boolean onlyRepeated) {
+        if (favoured != null) {
+            return false;
+        }
         for (GraphQueue queue : queues) {
             if (!queue.isEmpty(onlyRepeated)) {
                 return false;
@@ -177,9 +195,35 @@ final class ReadyQueue {
         Map<String, Integer> needs = row.options().resources();
         if (!needs.isEmpty()) {
             needs.forEach((name, amount) -> free.merge(name, amount, Integer::sum));
-            List<Entry> again = new ArrayList<>(aside);
-            aside.clear();
-            again.forEach(this::put);
+            putBackAside();
         }
+    }
+
+    /** Lets the tasks that stepped aside try again. */
+    void putBackAside() {
+        List<Entry> again = new ArrayList<>(aside);
+        aside.clear();
+        again.forEach(this::put);
+    }
+
+    /**
+     * Gives free resources to the best task that has stepped aside for them. Without this, the tasks of the queue that shares the
+     * resources could hand them on among themselves for ever. The task may be gone by the time that it is polled.
+     */
+    void favourAside() {
+        if (favoured == null) {
+            for (Entry entry : aside.stream().sorted().toList()) {
+                if (entry.row().state == TaskRow.State.READY
+                        && occupy(entry.row().options().resources())) {
+                    aside.remove(entry);
+                    favoured = entry.row();
+                    return;
+                }
+            }
+        }
+    }
+
+    boolean hasFavoured() {
+        return favoured != null;
     }
 }

@@ -7,29 +7,36 @@ import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Which task a free slot takes: those that must run alone first, then by the orderings within and between graphs. */
+/**
+ * Which task a free slot takes: those that must run alone first, then by the orderings within and between graphs. Declared steps have
+ * a queue and a limit of their own, so they and the other tasks never wait for each other's threads.
+ */
 public final class Slots {
 
     private final WorkerSettings settings;
     private final WorkerPort port;
     private final UnrecordedCompletions unrecorded;
     private final ReadyQueue ready;
+    private final ReadyQueue steps;
     private final ExclusiveTasks exclusive = new ExclusiveTasks();
     /** Effects that wait until it is certain that they are still this worker's. */
     private final ArrayDeque<TaskRow> uncertain = new ArrayDeque<>();
 
     private final OpenBundles bundles;
     private final Permits permits;
-    /** Tasks that have begun, but for those in open bundles. */
+    /** Tasks that have begun in slots, but for those in open bundles. */
     private int running;
+
+    private int runningSteps;
 
     public Slots(WorkerSettings settings, WorkerPort port, UnrecordedCompletions unrecorded) {
         this.settings = settings;
         this.port = port;
         this.unrecorded = unrecorded;
         this.ready = new ReadyQueue(settings.resources(), settings.graphOrdering());
+        this.steps = new ReadyQueue(ready);
         this.bundles = new OpenBundles(port, ready, this::begun);
-        this.permits = new Permits(port, settings.slots(), this::add);
+        this.permits = new Permits(port, settings, this::add);
     }
 
     /** A row misses no input and waits for a slot. */
@@ -49,8 +56,12 @@ public final class Slots {
         if (row.isAlone()) {
             exclusive.add(row);
         } else {
-            ready.add(row);
+            queueOf(row).add(row);
         }
+    }
+
+    private ReadyQueue queueOf(TaskRow row) {
+        return row.isStep() ? steps : ready;
     }
 
     /** What was uncertain may be certain now. */
@@ -70,20 +81,40 @@ public final class Slots {
      */
     @Nullable
     public TaskRow take() {
-        TaskRow next = first();
+        return take(false);
+    }
+
+    /** As {@link #take}, for a thread outside of the slots. */
+    public @Nullable TaskRow takeStep() {
+        return take(true);
+    }
+
+    private @Nullable TaskRow take(boolean isStep) {
+        TaskRow next = isStep ? firstStep() : first();
         while (next != null && isSetAside(next)) {
             giveUp(next);
-            ready.ran(next, 0);
-            next = first();
+            ran(next, 0);
+            next = isStep ? firstStep() : first();
         }
         if (next != null) {
             next.state = TaskRow.State.STARTED;
-            running++;
+            count(next, 1);
         }
         return next;
     }
 
+    private void count(TaskRow row, int change) {
+        if (row.isStep()) {
+            runningSteps += change;
+        } else {
+            running += change;
+        }
+    }
+
     private boolean isSetAside(TaskRow row) {
+        if (row.state != TaskRow.State.READY) {
+            return true;
+        }
         if (row.options().effect() && !port.isCounted(row.graph.id)) {
             uncertain.add(row);
             return true;
@@ -96,7 +127,18 @@ public final class Slots {
         int slots = port.isPaused() ? 1 : settings.slots();
         return exclusive.isWanted()
                 ? exclusive.poll(running())
-                : running() < slots ? ready.poll(unrecorded.isAtLimit()) : null;
+                : busy() < slots ? ready.poll(unrecorded.isAtLimit()) : null;
+    }
+
+    private @Nullable TaskRow firstStep() {
+        return hasStep() ? steps.poll(unrecorded.isAtLimit()) : null;
+    }
+
+    /** Whether {@link #takeStep} may give a step now. */
+    public boolean hasStep() {
+        return !steps.isEmpty(unrecorded.isAtLimit())
+                && runningSteps < (port.isPaused() ? 1 : settings.stepThreads())
+                && !exclusive.isWanted();
     }
 
     /** A slot's part in a bundle of short tasks; null if it is to {@link #take} a single one. */
@@ -106,7 +148,7 @@ public final class Slots {
     }
 
     private Bundle.@Nullable Share joinAny(long mostMicros, int least) {
-        if (running() >= settings.slots() || isHeldBack()) {
+        if (busy() >= settings.slots() || isHeldBack()) {
             return null;
         }
         Bundle.Share share = bundles.begin(mostMicros, least, settings.slots() - running);
@@ -115,7 +157,7 @@ public final class Slots {
 
     /** Whether something that is ready may not start: it is better decided task by task. */
     private boolean isHeldBack() {
-        return exclusive.isWanted() || unrecorded.isAtLimit() || port.isPaused();
+        return exclusive.isWanted() || unrecorded.isAtLimit() || port.isPaused() || ready.hasFavoured();
     }
 
     /** A slot has begun a task by itself. */
@@ -147,34 +189,39 @@ public final class Slots {
 
     /** The body of a task ran for so long. */
     public void ran(TaskRow row, long micros) {
-        ready.ran(row, micros);
+        queueOf(row).ran(row, micros);
     }
 
     /** A started task has ended: what it had to itself is free again. */
     public void free(TaskRow row) {
-        running--;
+        count(row, -1);
         giveUp(row);
     }
 
     private void giveUp(TaskRow row) {
         if (row.isAlone()) {
             exclusive.ended(row);
-        } else {
-            ready.giveBack(row);
+        } else if (!row.options().resources().isEmpty()) {
+            queueOf(row).giveBack(row);
+            ReadyQueue other = row.isStep() ? ready : steps;
+            if (!unrecorded.isAtLimit()) {
+                other.favourAside();
+            }
+            other.putBackAside();
         }
     }
 
     /** Whether a free slot would be given a task now. */
     public boolean hasReady() {
-        return hasSingle() || (running() < settings.slots() && !isHeldBack() && bundles.hasRoom());
+        return hasSingle() || (busy() < settings.slots() && !isHeldBack() && bundles.hasRoom());
     }
 
     /** Whether {@link #take} would give a task now. */
     public boolean hasSingle() {
-        int bodies = running();
         if (exclusive.isWanted()) {
-            return bodies == 0;
+            return running() == 0;
         }
+        int bodies = busy();
         return bodies < settings.slots() && !ready.isEmpty(unrecorded.isAtLimit()) && (bodies == 0 || !port.isPaused());
     }
 
@@ -183,7 +230,13 @@ public final class Slots {
         return ready.expectedMicros() + bundles.leftMicros();
     }
 
-    public int running() {
+    /** Slots that have a task. */
+    public int busy() {
         return running + bundles.slots();
+    }
+
+    /** Tasks that run, in slots or as steps. */
+    public int running() {
+        return busy() + runningSteps;
     }
 }

@@ -36,6 +36,7 @@ public final class TaskRow {
     final int rank;
     public final int[] inputs;
     final byte[] literals;
+    private final boolean isStep;
 
     /** Beside the inputs, as in {@link PartColumn}; set before the row is accepted. */
     public int[] parts = PartColumn.NONE;
@@ -108,6 +109,7 @@ public final class TaskRow {
         this.rank = rank;
         this.inputs = inputs;
         this.literals = literals;
+        this.isStep = graph.stepOperations.get(operation) && !isAlone();
     }
 
     public String graphId() {
@@ -175,6 +177,16 @@ public final class TaskRow {
         return options.deadline().isEmpty() && !isAlone();
     }
 
+    /** Whether it runs on a thread for steps. A step that must run alone takes a slot instead. */
+    public boolean isStep() {
+        return isStep;
+    }
+
+    /** The queue in which it waits while it is ready. */
+    public GraphQueue queue() {
+        return isStep ? graph.readySteps : graph.ready;
+    }
+
     /** Whether each try needs a permit. */
     public boolean isLimited() {
         return !options.limits().isEmpty();
@@ -223,6 +235,7 @@ public final class TaskRow {
     /** Whether it needs nothing but a slot, and nobody outside waits for it. */
     public boolean mayBeBundled() {
         return flags == 0
+                && !isStep
                 && parts.length == 0
                 && answer() == null
                 && waited == null

@@ -9,6 +9,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,13 @@ public final class WorkerGraph {
     public final IntList toFetch = new IntList();
 
     public final GraphQueue ready = new GraphQueue();
+
+    /** The ready tasks that run on the threads for steps. */
+    public final GraphQueue readySteps = new GraphQueue();
+
+    /** The rows of the operation table that run on the threads for steps. */
+    public final BitSet stepOperations = new BitSet();
+
     public Ordering ordering = Ordering.CRITICAL_PATH;
     public ToSupervisor.Executing toldExecuting = ExecutionReports.NOTHING;
 

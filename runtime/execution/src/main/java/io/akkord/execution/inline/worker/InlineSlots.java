@@ -43,7 +43,7 @@ final class InlineSlots extends WorkerEffects {
 
     /** A task starts only when the loop is idle, so the supervisor has reacted to the one before. */
     void startSoon() {
-        if (!isStartDue && worker.core().hasSingle()) {
+        if (!isStartDue && (worker.core().hasSingle() || worker.core().hasStep())) {
             isStartDue = true;
             process.whenIdle(this::startNext);
         }
@@ -61,7 +61,8 @@ final class InlineSlots extends WorkerEffects {
 
     private void startNext() {
         isStartDue = false;
-        TaskRow row = worker.core().take();
+        TaskRow step = worker.core().takeStep();
+        TaskRow row = step == null ? worker.core().take() : step;
         if (row == null) {
             return;
         }

@@ -12,6 +12,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.WorkerCore;
+import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.AllowList;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** A worker of an inline cluster. It runs every task, whatever node, role or resources the task asks for, and crashes with its process. */
 public final class InlineWorker extends Worker implements AutoCloseable {
     private static final int INLINE_LIMIT = 1024;
+    private static final int STEP_THREADS = 200;
     private static final int UNRECORDED_LIMIT = 65_536;
     private static final long UNRECORDED_BYTES = 64 << 20;
     private static final Duration INTERRUPT_GRACE = Duration.ofSeconds(5);
@@ -99,8 +101,15 @@ public final class InlineWorker extends Worker implements AutoCloseable {
         this.workerId = process.name() + "#" + network.nextNumber();
         this.environment = network.newEnvironment();
         this.slots = new InlineSlots(this);
-        this.core =
-                new WorkerCore(new WorkerSettings(setup.slots(), resources, UNRECORDED_LIMIT, UNRECORDED_BYTES), slots);
+        this.core = new WorkerCore(
+                new WorkerSettings(
+                        setup.slots(),
+                        STEP_THREADS,
+                        resources,
+                        UNRECORDED_LIMIT,
+                        UNRECORDED_BYTES,
+                        GraphOrdering.FAIR_SHARE),
+                slots);
         // The gate of the loader's instances belongs to the application's own worker.
         this.gated = GatedTasks.behind(NamedInstances.NONE.gate(), core, slots);
         this.ends = new TaskEnds(this);
