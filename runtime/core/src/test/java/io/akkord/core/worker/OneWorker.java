@@ -56,7 +56,11 @@ final class OneWorker {
     boolean counted = true;
 
     OneWorker(int slots) {
-        core = new WorkerCore(new WorkerSettings(slots, Map.of(), 1000, 1 << 20), port());
+        this(new WorkerSettings(slots, Map.of(), 1000, 1 << 20));
+    }
+
+    OneWorker(WorkerSettings settings) {
+        core = new WorkerCore(settings, port());
     }
 
     private WorkerPort port() {
@@ -88,6 +92,7 @@ final class OneWorker {
             case "storeWaits" -> Map.of();
             case "smallResult" -> smallResult;
             case "nanos" -> nanos;
+            case "defineOperations" -> new long[2];
             case "hasRoomToSupervisor" -> true;
             default -> null;
         };
@@ -127,11 +132,15 @@ final class OneWorker {
 
     /** The second attempt of one task; its inputs come from the sources. */
     void dispatch(int task, int options, byte flags, int[] inputs, int[] sources) {
+        dispatch(task, 0, options, flags, inputs, sources);
+    }
+
+    void dispatch(int task, int operation, int options, byte flags, int[] inputs, int[] sources) {
         int[] zero = {0};
         received(new ToWorker.Dispatch(
                 new int[] {task},
                 new int[] {2},
-                zero,
+                new int[] {operation},
                 new int[] {options},
                 new byte[] {flags},
                 zero,
@@ -178,6 +187,9 @@ final class OneWorker {
         core.flush();
         for (TaskRow next = core.take(); next != null; next = core.take()) {
             started.add(next);
+        }
+        for (TaskRow step = core.takeStep(); step != null; step = core.takeStep()) {
+            started.add(step);
         }
     }
 

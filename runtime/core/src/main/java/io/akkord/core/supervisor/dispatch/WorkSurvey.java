@@ -34,6 +34,10 @@ public record WorkSurvey(
     }
 
     private static final class Count {
+
+        /** Declared steps take no slots, but a worker runs only so many. They count as this fraction of a task. */
+        private static final int STEPS_A_SLOT = 100;
+
         private final GraphView state;
         private final TaskTable tasks;
         private final ExpectedCosts costs;
@@ -46,6 +50,7 @@ public record WorkSurvey(
         private int failed;
         private int heldAlone;
         private int runnable;
+        private int runnableSteps;
         private boolean someAtLimit;
         private double workMicros;
 
@@ -74,8 +79,22 @@ public record WorkSurvey(
         private void addDispatched(int task) {
             dispatched++;
             boolean runs = tasks.openInputs(task) == 0 && !waitsForCall(task);
-            runnable += runs ? 1 : 0;
-            workMicros += Math.max(costs.runMicros(task), runs && costs.isGuess(task) ? silentMicros : 0);
+            if (runs) {
+                addRunnable(task);
+            }
+            addWork(task, Math.max(costs.runMicros(task), runs && costs.isGuess(task) ? silentMicros : 0));
+        }
+
+        private void addRunnable(int task) {
+            if (state.graph().operation(task).isStep()) {
+                runnableSteps++;
+            } else {
+                runnable++;
+            }
+        }
+
+        private void addWork(int task, long micros) {
+            workMicros += state.graph().operation(task).isStep() ? micros / (double) STEPS_A_SLOT : (double) micros;
         }
 
         private boolean waitsForCall(int task) {
@@ -87,14 +106,14 @@ public record WorkSurvey(
         }
 
         private void addUndispatched(int task) {
-            workMicros += costs.runMicros(task);
+            addWork(task, costs.runMicros(task));
             if (tasks.openInputs(task) > 0 || awaits.test(task)) {
                 waiting++;
                 return;
             }
             ready++;
             if (state.graph().options(task).limits().isEmpty()) {
-                runnable++;
+                addRunnable(task);
             } else {
                 someAtLimit = true;
             }
@@ -102,7 +121,8 @@ public record WorkSurvey(
 
         /** How many places a limit has left is not known here: those before it ask for one slot more than they have. */
         WorkSurvey result() {
-            Demand demand = new Demand((long) workMicros, runnable + (someAtLimit ? 1 : 0));
+            int forSteps = (runnableSteps + STEPS_A_SLOT - 1) / STEPS_A_SLOT;
+            Demand demand = new Demand((long) workMicros, runnable + forSteps + (someAtLimit ? 1 : 0));
             return new WorkSurvey(waiting, ready, dispatched, completed, failed, heldAlone, demand);
         }
     }
