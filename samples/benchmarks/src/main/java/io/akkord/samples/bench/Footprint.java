@@ -4,29 +4,40 @@ import io.akkord.api.AkkordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** How much of a JVM's heap is in use after a full collection, by the JDK's {@code jcmd}. */
-final class LiveBytes {
+/** Measures the heap and the threads of a JVM with the JDK's {@code jcmd}, and throws an {@link AkkordException} if that does not answer. */
+final class Footprint {
 
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
+    private static final Pattern JAVA_THREAD = Pattern.compile("(?m)^\".*\" #\\d+ ");
 
-    private LiveBytes() {}
+    private Footprint() {}
 
-    /** @throws AkkordException if there is no {@code jcmd}, or it does not answer */
-    static long of(long pid) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(jcmd(), Long.toString(pid), "GC.class_histogram")
+    /** Returns how much of the heap is in use after a full collection. */
+    static long liveBytes(long pid) throws IOException, InterruptedException {
+        return Long.parseLong(ask(pid, "GC.class_histogram", TOTAL).get(0).group(1));
+    }
+
+    static int threads(long pid) throws IOException, InterruptedException {
+        return ask(pid, "Thread.print", JAVA_THREAD).size();
+    }
+
+    private static List<MatchResult> ask(long pid, String command, Pattern wanted)
+            throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(jcmd(), Long.toString(pid), command)
                 .redirectErrorStream(true)
                 .start();
         String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
-        Matcher total = TOTAL.matcher(answer);
-        if (!total.find()) {
-            throw new AkkordException("jcmd says nothing of the heap of process " + pid + ", but: "
+        List<MatchResult> found = wanted.matcher(answer).results().toList();
+        if (found.isEmpty()) {
+            throw new AkkordException("jcmd does not answer " + command + " for process " + pid + ", but says: "
                     + answer.lines().findFirst().orElse("nothing") + ". A JDK of the same user is needed");
         }
-        return Long.parseLong(total.group(1));
+        return found;
     }
 
     private static String jcmd() {

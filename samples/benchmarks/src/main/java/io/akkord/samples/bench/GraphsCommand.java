@@ -85,11 +85,11 @@ public final class GraphsCommand implements Callable<Integer> {
             do {
                 measure(place.session(), callers);
             } while (System.nanoTime() - started < options.warmSeconds(WARM_SECONDS) * NANOS_A_SECOND);
-            heapBefore = LiveBytes.of(ProcessHandle.current().pid());
+            heapBefore = Footprint.liveBytes(ProcessHandle.current().pid());
             while (runs.size() < options.runs()) {
                 runs.add(measure(place.session(), callers));
             }
-            heapAfter = LiveBytes.of(ProcessHandle.current().pid());
+            heapAfter = Footprint.liveBytes(ProcessHandle.current().pid());
         } finally {
             callers.shutdownNow();
         }

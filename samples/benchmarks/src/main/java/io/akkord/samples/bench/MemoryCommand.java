@@ -66,11 +66,11 @@ public final class MemoryCommand implements Callable<Integer> {
                     .cancel("it has only had the classes loaded")
                     .toCompletableFuture()
                     .get();
-            before = LiveBytes.of(cluster.coordinator().pid());
+            before = Footprint.liveBytes(cluster.coordinator().pid());
             akkord.submit(
                     TaskColumns.graph(tasks),
                     GraphOptions.DEFAULT.withId(directory.name()).withoutFusion());
-            after = LiveBytes.of(cluster.coordinator().pid());
+            after = Footprint.liveBytes(cluster.coordinator().pid());
         }
         double perTask = (after - before) / (double) tasks;
         double withoutEdges = perTask - BYTES_AN_EDGE * TaskColumns.edges(tasks) / (double) tasks;

@@ -96,7 +96,7 @@ public final class NamesCommand implements Callable<Integer> {
             long disk = DiskBytes.of(directory.resolve("journal"))
                     + DiskBytes.of(directory.resolve("journal-marks"))
                     + DiskBytes.of(directory.resolve("snapshots"));
-            return new Restarted(startSeconds, LiveBytes.of(pid), disk);
+            return new Restarted(startSeconds, Footprint.liveBytes(pid), disk);
         }
     }
 

@@ -1,8 +1,12 @@
 package io.akkord.samples.bench;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
@@ -30,13 +34,15 @@ import picocli.CommandLine.Option;
         description = {
             "Measures the cost of graphs that wait for a signal.",
             "The benchmark kills and restarts the coordinator. After the coordinator restarts, the benchmark measures"
-                    + " the time until a new graph is accepted, heap usage, idle processor time, and the time from a"
+                    + " the time until a new graph is accepted, heap usage, threads, idle processor time, and the time from a"
                     + " signal to the completion of its graph.",
             "The baseline is the same coordinator with an empty journal."
         })
 public final class WaitingCommand implements Callable<Integer> {
 
     private static final String SIGNAL = "go";
+    private static final String PREFIX = "order:";
+    private static final Duration TIME_LIMIT = Duration.ofDays(3);
     private static final int SUBMITTERS = 16;
     private static final int SIGNALS = 20;
     private static final double NANOS_A_SECOND = 1e9;
@@ -50,6 +56,13 @@ public final class WaitingCommand implements Callable<Integer> {
     private int graphs = 100_000;
 
     @Option(
+            names = "--style",
+            description =
+                    "Sets how the graphs are written. A `chain` is a wait followed by a function. A `method` is a declared"
+                            + " workflow that computes a step, waits with a time limit, and computes another step. Default: chain.")
+    private Style style = Style.CHAIN;
+
+    @Option(
             names = "--idle-seconds",
             description = "Sets how many seconds the idle coordinator is left to settle. After settling, the idle"
                     + " coordinator is measured for the same number of seconds. Default: ${DEFAULT-VALUE}.")
@@ -58,8 +71,19 @@ public final class WaitingCommand implements Callable<Integer> {
     @Mixin
     private RunOptions run = new RunOptions();
 
-    /** A coordinator after a kill. */
-    private record Restarted(double startSeconds, double idleCorePercent, long heapBytes) {}
+    private enum Style {
+        CHAIN,
+        METHOD
+    }
+
+    /** A coordinator after a kill, and its worker. */
+    private record Restarted(
+            double startSeconds,
+            double idleCorePercent,
+            long heapBytes,
+            int threads,
+            long workerHeapBytes,
+            int workerThreads) {}
 
     public WaitingCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -88,7 +112,7 @@ public final class WaitingCommand implements Callable<Integer> {
         long pid = cluster.restartCoordinator().pid();
         double startSeconds;
         try (Session akkord = cluster.connect()) {
-            akkord.submit(probe, waiting());
+            akkord.submit(probe, waiting(probe));
             startSeconds = (System.nanoTime() - began) / NANOS_A_SECOND;
             signal(akkord, probe);
         }
@@ -96,7 +120,14 @@ public final class WaitingCommand implements Callable<Integer> {
         Duration before = processorTime(pid);
         TimeUnit.SECONDS.sleep(idleSeconds);
         double idle = processorTime(pid).minus(before).toNanos() / NANOS_A_SECOND / idleSeconds;
-        return new Restarted(startSeconds, 100 * idle, LiveBytes.of(pid));
+        long worker = cluster.workers().get(0).pid();
+        return new Restarted(
+                startSeconds,
+                100 * idle,
+                Footprint.liveBytes(pid),
+                Footprint.threads(pid),
+                Footprint.liveBytes(worker),
+                Footprint.threads(worker));
     }
 
     private static Duration processorTime(long pid) {
@@ -106,20 +137,63 @@ public final class WaitingCommand implements Callable<Integer> {
                         "the system does not report the processor time of the coordinator; has it ended?"));
     }
 
-    private static Task<Integer> waiting() {
-        return Task.awaiting(SIGNAL, Integer.class).map(Math::incrementExact);
+    private Task<Integer> waiting(String name) {
+        return style == Style.METHOD
+                ? Task.call(WaitingCommand::order, name)
+                : Task.awaiting(SIGNAL, Integer.class).map(Math::incrementExact);
+    }
+
+    @Workflow("waiting-order")
+    public static int order(String name) {
+        Session akkord = Session.current();
+        int items = akkord.compute(Task.call(WaitingCommand::reserve, name));
+        int approved =
+                akkord.compute(Task.awaiting(SIGNAL, Integer.class, TIME_LIMIT)).orElse(0);
+        return akkord.compute(Task.call(WaitingCommand::ship, items + approved));
+    }
+
+    @Step("waiting-reserve")
+    public static int reserve(String order) {
+        return 1;
+    }
+
+    @Step("waiting-ship")
+    public static int ship(int items) {
+        return items;
     }
 
     private static String name(int number) {
-        return "order:" + number;
+        return PREFIX + number;
     }
 
     private void fill(ProcessCluster cluster) throws Exception {
         try (Session akkord = cluster.connect()) {
-            Submitters.run(SUBMITTERS, graphs, number -> akkord.submit(name(number), waiting()));
+            Submitters.run(SUBMITTERS, graphs, number -> akkord.submit(name(number), waiting(name(number))));
+            if (style == Style.METHOD) {
+                awaitUnloading(akkord);
+            }
         }
         terminal.say("submitted; they are passivated in a moment");
         TimeUnit.SECONDS.sleep(UNTIL_PASSIVATED.toSeconds());
+    }
+
+    /** The worker may lag behind the submissions, and a workflow that is still awake would be replayed after the restart. */
+    private void awaitUnloading(Session akkord) throws InterruptedException {
+        long before = Long.MAX_VALUE;
+        for (long awake = awake(akkord); awake > 0; awake = awake(akkord)) {
+            if (awake >= before) {
+                throw new AkkordException(awake + " workflows do not fall asleep; see the logs of the nodes");
+            }
+            before = awake;
+            TimeUnit.SECONDS.sleep(UNTIL_PASSIVATED.toSeconds());
+        }
+    }
+
+    private long awake(Session akkord) {
+        return graphs
+                - Results.await(akkord.graphs(GraphFilter.ALL.withPrefix(PREFIX))).stream()
+                        .filter(graph -> !graph.state().isFinal() && graph.recorded() > 0 && graph.dispatched() == 0)
+                        .count();
     }
 
     private List<Double> signalMillis(ProcessCluster cluster) {
@@ -149,11 +223,13 @@ public final class WaitingCommand implements Callable<Integer> {
         double idle = full.idleCorePercent() - empty.idleCorePercent();
         terminal.say(String.format(
                 Locale.ROOT,
-                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap per graph; idle"
+                "start %.2f s, %.2f times that of an empty journal; %.0f bytes of heap per graph; %d threads, and %d with an empty journal; idle"
                         + " %+.1f %% of a core;" + " a signalled graph ends in %.0f ms, at most %.0f ms",
                 full.startSeconds(),
                 ratio,
                 heap,
+                full.threads() + full.workerThreads(),
+                empty.threads() + empty.workerThreads(),
                 idle,
                 Medians.of(signalMillis),
                 Collections.max(signalMillis)));
@@ -161,11 +237,17 @@ public final class WaitingCommand implements Callable<Integer> {
                 terminal,
                 Json.object()
                         .put("benchmark", "waiting")
+                        .put("style", style.name().toLowerCase(Locale.ROOT))
                         .put("graphs", graphs)
                         .put("emptyStartSeconds", empty.startSeconds())
                         .put("startSeconds", full.startSeconds())
                         .put("startRatioToEmpty", ratio)
                         .put("heapBytesPerGraph", heap)
+                        .put(
+                                "workerHeapBytesPerGraph",
+                                (full.workerHeapBytes() - empty.workerHeapBytes()) / (double) graphs)
+                        .put("emptyThreads", empty.threads() + empty.workerThreads())
+                        .put("threads", full.threads() + full.workerThreads())
                         .put("emptyIdleCorePercent", empty.idleCorePercent())
                         .put("idleCorePercentAboveEmpty", idle)
                         .put("signalToEndMillis", Medians.of(signalMillis))
