@@ -66,6 +66,16 @@ class ConcurrentStepsTest extends OnOneSlot {
                 .allSatisfy(workflow -> assertThat(workflow.await()).isOne());
     }
 
+    @Test
+    void aLimitAdmitsMoreStepsThanThereAreSlots() {
+        meeting = new CountDownLatch(100);
+        List<Task<Integer>> steps = IntStream.range(0, 150)
+                .mapToObj(number -> Task.call(ConcurrentStepsTest::meet, number).withLimit("api", 100))
+                .toList();
+
+        assertThat(node.akkord().compute(steps)).hasSize(150);
+    }
+
     @Step("hang")
     static void hang() throws InterruptedException {
         BLOCKED.release();

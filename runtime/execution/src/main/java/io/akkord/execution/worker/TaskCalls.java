@@ -1,5 +1,6 @@
 package io.akkord.execution.worker;
 
+import io.akkord.execution.task.CallFailures;
 import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphCancelledException;
@@ -197,27 +198,10 @@ final class TaskCalls {
         ValueCodec codec = worker.codec(task.graphId());
         if (failure != null) {
             return () -> {
-                throw exception(failure, codec);
+                throw CallFailures.exception(failure, codec);
             };
         }
         ResultSnapshot value = ResultSnapshot.shared(input(task.graphId(), answer.result(), true));
         return () -> value.read(codec, false);
-    }
-
-    private static AkkordException exception(CallFailure failure, ValueCodec codec) {
-        if (failure.equals(CallFailure.INTERRUPTED)) {
-            return new GraphCancelledException(failure.cause().message());
-        }
-        if (failure.equals(CallFailure.CANCELLED)) {
-            return new TaskCancelledException(failure.cause().message());
-        }
-        return failure.key().isEmpty()
-                ? new GraphRejectedException(failure.cause().message())
-                : new TaskFailedException(
-                        failure.key(),
-                        failure.node(),
-                        failure.attempt(),
-                        failure.inputs(),
-                        Failures.toThrowable(failure.cause(), codec));
     }
 }

@@ -32,6 +32,10 @@ import java.util.stream.Stream;
 public final class LimitGate implements Gate {
 
     private static final int TASKS_A_SLOT = 2;
+
+    /** Declared steps run outside of the slots, so this many more of them pass. */
+    private static final int STEPS_A_WORKER = 256;
+
     private static final int LINES_AT_ONCE = 32;
     private static final long SECOND = 1_000_000_000L;
 
@@ -108,7 +112,7 @@ public final class LimitGate implements Gate {
             pass(task);
             return true;
         }
-        if (group.waiting.isEmpty() && hasRoom(group)) {
+        if (group.waiting.isEmpty() && hasRoom(group, task)) {
             return passesLine(task);
         }
         group.waiting.add(new Waiter(task, priority(task), arrivals++));
@@ -118,7 +122,7 @@ public final class LimitGate implements Gate {
     private boolean passesLine(int task) {
         Line line = line(task);
         if ((line.waiting.isEmpty() || line.waiting.element().priority() < priority(task))
-                && hasRoom(line, priority(task), room())) {
+                && hasRoom(line, task, room())) {
             return pass(task);
         }
         line.waiting.add(new Waiter(task, priority(task), arrivals++));
@@ -129,7 +133,9 @@ public final class LimitGate implements Gate {
         return state.graph().options(task).priority();
     }
 
-    private boolean hasRoom(Line line, int priority, int room) {
+    private boolean hasRoom(Line line, int next, int usual) {
+        int priority = priority(next);
+        int room = usual + roomForStep(next);
         return line.passed.size() < room
                 || (line.passed.size() < room + MOST_OUT_OF_TURN
                         && line.passed.stream()
@@ -152,8 +158,14 @@ public final class LimitGate implements Gate {
         return groups.computeIfAbsent(state.calls().of(task), call -> new Group());
     }
 
-    private boolean hasRoom(Group group) {
-        return group.passed.size() < (long) group.width * room();
+    private boolean hasRoom(Group group, int next) {
+        return group.passed.size() < (long) group.width * room() + roomForStep(next);
+    }
+
+    private int roomForStep(int task) {
+        return state.graph().operation(task).isStep()
+                ? STEPS_A_WORKER * sessions.all().size()
+                : 0;
     }
 
     private int room() {
@@ -185,7 +197,7 @@ public final class LimitGate implements Gate {
         for (Line line : changed) {
             for (int room = room();
                     !line.waiting.isEmpty()
-                            && hasRoom(line, line.waiting.element().priority(), room); ) {
+                            && hasRoom(line, line.waiting.element().task(), room); ) {
                 int task = line.waiting.remove().task();
                 if (!state.tasks().isFinal(task) && pass(task)) {
                     opened.add(task);
@@ -199,7 +211,8 @@ public final class LimitGate implements Gate {
     }
 
     private void moveUp(Group group, IntList opened) {
-        while (!group.waiting.isEmpty() && hasRoom(group)) {
+        while (!group.waiting.isEmpty()
+                && hasRoom(group, group.waiting.element().task())) {
             int task = group.waiting.remove().task();
             if (!state.tasks().isFinal(task) && passesLine(task)) {
                 opened.add(task);
@@ -230,7 +243,9 @@ public final class LimitGate implements Gate {
         changed.addAll(lines.values());
         groups.values().removeIf(Line::isEmpty);
         for (Group group : groups.values()) {
-            if (!group.moved && !hasRoom(group) && !group.waiting.isEmpty()) {
+            if (!group.moved
+                    && !group.waiting.isEmpty()
+                    && !hasRoom(group, group.waiting.element().task())) {
                 group.width++;
             }
             group.moved = false;
