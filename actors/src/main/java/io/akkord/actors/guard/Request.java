@@ -34,6 +34,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.GetTasks.class, Action.VIEW),
             Map.entry(GraphCommand.SubmitPart.class, Action.SUBMIT),
             Map.entry(GraphCommand.SubmitGraph.class, Action.SUBMIT),
+            Map.entry(GraphCommand.SignalWithStart.class, Action.SUBMIT),
             Map.entry(GraphCommand.ExtendGraph.class, Action.EXTEND),
             Map.entry(GraphCommand.SealGraph.class, Action.EXTEND),
             Map.entry(GraphCommand.SetSchedule.class, Action.SCHEDULE),

@@ -59,7 +59,8 @@ final class ActorSupervisorHost implements SupervisorHost {
     private final ClusterVersions versions;
     private final DirectConnections connections;
     private final Supervisor supervisor;
-    private final GraphMeter meter;
+    private final GraphState state;
+    private GraphMeter meter;
     private @Nullable JournalExplanations explanations;
 
     ActorSupervisorHost(
@@ -82,8 +83,19 @@ final class ActorSupervisorHost implements SupervisorHost {
         this.versions = ClusterVersions.get(context.getSystem());
         this.connections = DirectConnections.get(context.getSystem());
         this.supervisor = new Supervisor(id, state, this);
-        this.meter =
-                new GraphMeter(context.getSystem(), id, state.view(), supervisor.scheduler(), settings.scheduling());
+        this.state = state;
+        this.meter = newMeter();
+    }
+
+    private GraphMeter newMeter() {
+        return new GraphMeter(context.getSystem(), id, state.view(), supervisor.scheduler(), settings.scheduling());
+    }
+
+    @Override
+    public void runBegan() {
+        meter.stop();
+        meter = newMeter();
+        explanations = null;
     }
 
     Supervisor supervisor() {

@@ -359,7 +359,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private void onRecovered(GraphState state) {
         backlog.end();
         meter.replayed();
-        journal.identifyBy(state.view()::life);
+        journal.identifyBy(() -> state.view().life());
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
         if (!check.isDoubtful()) {
             continueFrom(state, finding);

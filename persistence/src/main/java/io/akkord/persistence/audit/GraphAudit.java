@@ -26,9 +26,9 @@ public final class GraphAudit {
     private final AuditFindings findings;
     private final WriterAudit writers;
     private final SegmentParts parts = new SegmentParts();
-    private final CompiledGraph graph = new CompiledGraph();
-    private final GrowingGraph growth = new GrowingGraph(graph);
-    private final TaskAudit tasks;
+    private CompiledGraph graph = new CompiledGraph();
+    private GrowingGraph growth = new GrowingGraph(graph);
+    private TaskAudit tasks;
     private long epoch;
     /** The last epoch does not follow the one before: there must have been others, which the store has lost. */
     private boolean left;
@@ -56,6 +56,10 @@ public final class GraphAudit {
             return;
         }
         writers.next(audited.number(), audited.writer());
+        if (audited.event() instanceof GraphEvent.RunBegan began) {
+            beginRun(began);
+            return;
+        }
         if (audited.event() instanceof EpochStarted started) {
             findings.require(
                     started.epoch() > epoch,
@@ -82,6 +86,14 @@ public final class GraphAudit {
                 AuditRule.NOTHING_AFTER_THE_END,
                 () -> name(audited.event()) + " after the graph was " + outcome);
         accept(audited.event());
+    }
+
+    private void beginRun(GraphEvent.RunBegan began) {
+        epoch = began.epoch();
+        outcome = null;
+        graph = new CompiledGraph();
+        growth = new GrowingGraph(graph);
+        tasks = new TaskAudit(graph, findings);
     }
 
     /** Rules about everything can only be looked at in a history that has everything. */

@@ -12,9 +12,10 @@ public final class OpeningTypes {
     private static final String CATALOGUE_RESTATED = "CatalogueRestated";
     private static final String RESULTS_CARRIED = "ResultsCarried";
 
+    private static final String RUN_BEGAN = "RunBegan";
     private static final String COORDINATION_RESTATED = "CoordinationRestated";
     private static final Set<String> ALL =
-            Set.of(GRAPH_PRUNED, CATALOGUE_RESTATED, RESULTS_CARRIED, COORDINATION_RESTATED);
+            Set.of(GRAPH_PRUNED, CATALOGUE_RESTATED, RESULTS_CARRIED, RUN_BEGAN, COORDINATION_RESTATED);
 
     private OpeningTypes() {}
 

@@ -13,6 +13,8 @@ final class RestatementsV1 {
     static void addTo(SchemaTable<GraphEvent> all) {
         all.writes(1, GraphEvent.ResultsCarried.class, ResultsCarried.class, ResultsCarried::of, ResultsCarried::event);
         all.writes(1, GraphEvent.GraphRestated.class, GraphRestated.class, GraphRestated::of, GraphRestated::event);
+        all.writes(1, GraphEvent.RunBegan.class, RunBegan.class, RunBegan::of, RunBegan::event);
+        all.writes(1, GraphEvent.RunInherited.class, RunInherited.class, RunInherited::of, RunInherited::event);
     }
 
     record ResultsCarried(
@@ -56,6 +58,26 @@ final class RestatementsV1 {
 
         GraphEvent.GraphRestated event() {
             return new GraphEvent.GraphRestated(number, index, state, last);
+        }
+    }
+
+    record RunBegan(long number, long epoch, long wallMillis) {
+        static RunBegan of(GraphEvent.RunBegan e) {
+            return new RunBegan(e.number(), e.epoch(), e.wallMillis());
+        }
+
+        GraphEvent.RunBegan event() {
+            return new GraphEvent.RunBegan(number, epoch, wallMillis);
+        }
+    }
+
+    record RunInherited(byte[] piece, boolean last) {
+        static RunInherited of(GraphEvent.RunInherited e) {
+            return new RunInherited(e.piece(), e.last());
+        }
+
+        GraphEvent.RunInherited event() {
+            return new GraphEvent.RunInherited(piece, last);
         }
     }
 }

@@ -17,6 +17,7 @@ public final class CheckpointLedger {
     private final Map<Integer, Integer> given = new TreeMap<>();
 
     private final RestatedState state = new RestatedState();
+    private final GraphState nextRun = new GraphState();
 
     /** Takes the next event. */
     public void apply(GraphEvent event) {
@@ -41,6 +42,10 @@ public final class CheckpointLedger {
             digests.putAll(given);
         } else if (event instanceof GraphEvent.GraphRestated restated) {
             state.add(restated).ifPresent(this::restate);
+        } else if (event instanceof GraphEvent.RunBegan || event instanceof GraphEvent.RunInherited) {
+            given.clear();
+            nextRun.apply(event);
+            restate(nextRun);
         } else if (event instanceof GraphEvent.GraphPruned) {
             digests.clear();
         }

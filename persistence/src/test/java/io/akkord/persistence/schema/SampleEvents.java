@@ -88,6 +88,8 @@ public final class SampleEvents {
                 new GraphEvent.GraphUnpaused("ada@büro", 1_767_225_600_997L),
                 new GraphEvent.RetriesExpedited("ada@büro", 1_767_225_600_998L),
                 new GraphEvent.ValueExposed("state", new byte[] {10, 0}),
+                new GraphEvent.RunBegan(812, 3, 1_767_225_600_999L),
+                new GraphEvent.RunInherited(new byte[] {2, 0}, true),
                 new GraphEvent.CallLimited(3, 1_767_225_615_000L),
                 new GraphEvent.CallSuspended(3, true),
                 new GraphEvent.CallAbandoned(4, "ada@büro", 1_767_225_600_991L),

@@ -45,6 +45,13 @@ public record GraphStatus(
      */
     public static final Attributes.Key<Instant> RETRYING_SINCE = new Attributes.Key<>("retrying-since", Instant::parse);
 
+    /**
+     * Tells the number of the present run under the graph's name, from 2 on. It is not set in the first run.
+     *
+     * @see Session#continueAsNew
+     */
+    public static final Attributes.Key<Long> RUN = new Attributes.Key<>("run", Long::valueOf);
+
     /** Treats missing attributes, as in JSON that was written for an older release, as none. */
     public GraphStatus {
         attributes = Objects.requireNonNullElse(attributes, Attributes.NONE);

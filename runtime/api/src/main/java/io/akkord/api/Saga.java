@@ -72,6 +72,7 @@ public final class Saga {
      */
     public static <T extends @Nullable Object, E extends Exception> T run(Body<T, E> body) throws E {
         Saga saga = new Saga();
+        saga.session.beginSaga();
         try {
             T result = body.run(saga);
             saga.commit();
@@ -81,6 +82,7 @@ public final class Saga {
             throw thrown;
         } finally {
             saga.hasEnded = true;
+            saga.session.endSaga();
         }
     }
 

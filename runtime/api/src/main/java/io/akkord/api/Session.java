@@ -337,7 +337,8 @@ public interface Session extends AutoCloseable {
 
     /**
      * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
-     * normally, even after the graph has finished.
+     * normally, even after the graph has finished. A graph that {@linkplain #continueAsNew continues as new} remembers the
+     * keys of its present run, and those of the last 4,000 signals before it.
      *
      * @param graph the receiving graph, which must already have been submitted
      * @param name the name of the signal, with 1 to 200 characters
@@ -373,6 +374,42 @@ public interface Session extends AutoCloseable {
      */
     default void signal(String graph, String name, Object value) {
         signal(GraphId.of(graph), name, value);
+    }
+
+    /**
+     * Sends a signal to a named workflow, and starts the workflow if the name is free or its last run has completed or was
+     * cancelled. A running workflow receives the signal whatever task it was started with. A new run replaces the history and
+     * the result of the previous one, and does not get the signals that the previous one left unread.
+     *
+     * <pre>{@code
+     * akkord.signalWithStart("cart-7", Task.awaiting("item", String.class), "item", "tea");
+     * }</pre>
+     *
+     * @param graph the name of the workflow
+     * @param workflow the task of the run that is started if none is running
+     * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which is limited to 120 KiB together with the workflow's arguments
+     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, if the running
+     *     workflow expects a different type, or if the cluster's version is below 4
+     */
+    default void signalWithStart(String graph, Task<?> workflow, String name, Object value) {
+        signalWithStart(graph, workflow, name, value, randomUUID().toString());
+    }
+
+    /**
+     * Sends a deduplicated signal as described for {@link #signalWithStart(String, Task, String, Object)}. A duplicate starts no
+     * run. A name remembers the keys of its present run, and those of the last 4,000 signals before it.
+     *
+     * @param graph the name of the workflow
+     * @param workflow the task of the run that is started if none is running
+     * @param name the name of the signal, with 1 to 200 characters
+     * @param value the value for the waiting task, which is limited to 120 KiB together with the workflow's arguments
+     * @param idempotencyKey the id of a message that may be delivered more than once, such as a webhook event
+     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, if the running
+     *     workflow expects a different type, or if the cluster's version is below 4
+     */
+    default void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement signalWithStart");
     }
 
     /**
@@ -581,6 +618,36 @@ public interface Session extends AutoCloseable {
     default boolean patched(String change) {
         throw new IllegalStateException(
                 "only a workflow method has patch marks; call Session.current().patched(...) in it");
+    }
+
+    /**
+     * Ends the present run of a workflow, and continues the graph with a new run of the given task. The new run keeps the
+     * name, the options, the exposed values and the signals that have not been consumed. Handles follow it, and their result
+     * is that of the last run. The history and the results of the present run are deleted, so a workflow that loops for a
+     * long time should call this method every few hundred steps.
+     *
+     * <pre>{@code
+     * static long count(long total) {
+     *   Session session = Session.current();
+     *   for (int round = 0; round < 500; round++) {
+     *     total += session.compute(Task.awaiting("amount", Long.class));
+     *   }
+     *   return session.continueAsNew(Task.call(Example::count, total).impure());
+     * }
+     * }</pre>
+     *
+     * <p>This method never returns. It leaves the workflow method with an {@link Error}, so {@code finally} blocks run. The
+     * new run begins when all tasks that the workflow has submitted have ended. It does not begin if the graph fails or is
+     * cancelled before that. The effects of the new run have new tokens.
+     *
+     * @param next the task of the new run, which is usually the same workflow with other arguments
+     * @throws GraphRejectedException if the graph has no name or no journal, if the caller's result is not the only output of
+     *     the graph, if the caller is inside of {@link Saga#run}, or if the cluster's version is below 4
+     * @throws IllegalStateException if this session is not the {@linkplain #current() session of a running task}
+     */
+    default <T> T continueAsNew(Task<T> next) {
+        throw new IllegalStateException(
+                "only a workflow method can continue as a new run; call Session.current().continueAsNew(...) in it");
     }
 
     /** Returns the locks, variables, queues and events that are shared across this session's cluster. */

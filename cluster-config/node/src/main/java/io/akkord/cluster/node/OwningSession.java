@@ -122,6 +122,16 @@ public final class OwningSession implements ForwardingSession {
     }
 
     @Override
+    public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        session.get().signalWithStart(graph, workflow, name, value, idempotencyKey);
+    }
+
+    @Override
+    public <T> T continueAsNew(Task<T> next) {
+        return session.get().continueAsNew(next);
+    }
+
+    @Override
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
         return session.get().schedule(name, times, run);
     }

@@ -31,6 +31,11 @@ public interface WorkflowSession {
         throw new IllegalStateException("the session of this task does not support sagas and cancellation");
     }
 
+    /** A saga is open from now until {@link #endSaga}. */
+    void beginSaga();
+
+    void endSaga();
+
     /**
      * Starts a step.
      *

@@ -7,7 +7,9 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +34,9 @@ public final class WaitTable {
     private final Map<Integer, Long> dueMillis = new TreeMap<>();
     private final Map<Integer, Value> taken = new TreeMap<>();
     private final Map<String, List<Value>> signals = new TreeMap<>();
-    private final Set<Long> signalIds = new TreeSet<>();
+    /** In the order of arrival. */
+    private final Set<Long> signalIds = new LinkedHashSet<>();
+
     private final TreeMap<Integer, Integer> stored = new TreeMap<>();
     private int untaken;
 
@@ -173,6 +176,38 @@ public final class WaitTable {
 
     public void take(int task, Given value) {
         taken.put(task, new Value(noted(value), List.of()));
+    }
+
+    /** The graph needs this value until it ends, although no task has taken it. */
+    public void keep(Given value) {
+        noted(value);
+    }
+
+    /** The ids of all signals, the oldest first. */
+    public List<Long> signalIds() {
+        return List.copyOf(signalIds);
+    }
+
+    /** Returns the table of a next run that remembers these ids and has no signals yet. */
+    public WaitTable successor(Collection<Long> ids) {
+        WaitTable next = new WaitTable(graph);
+        next.signalIds.addAll(ids);
+        return next;
+    }
+
+    /** Gives the next run the signals that these waits hold, followed by those that no task has taken. */
+    public void passOn(int[] waits, WaitTable next) {
+        for (int task : waits) {
+            if (holdsSignal(task)) {
+                next.keptAs(((Awaited.Signal) awaited(task)).name()).add(Objects.requireNonNull(taken.get(task)));
+            }
+        }
+        signals.forEach((name, kept) -> kept.forEach(value -> next.keptAs(name).add(value)));
+    }
+
+    /** Adds a signal that the runtime sends itself. */
+    public void give(String name, Given value) {
+        keptAs(name).add(new Value(noted(value), List.of()));
     }
 
     private Given noted(Given value) {

@@ -108,6 +108,14 @@ public record GraphSegment(
 
     /** The same with other rows of operations. */
     public GraphSegment withOperationTable(List<OperationSpec> table) {
+        return with(table, outputNames);
+    }
+
+    public GraphSegment withOutputNames(List<String> names) {
+        return with(operationTable, names);
+    }
+
+    private GraphSegment with(List<OperationSpec> table, List<String> names) {
         return new GraphSegment(
                 firstTask,
                 inputOffsets,
@@ -123,7 +131,7 @@ public record GraphSegment(
                 keyedTasks,
                 keys,
                 outputs,
-                outputNames,
+                names,
                 inputParts,
                 merged);
     }

@@ -85,6 +85,14 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
         return with(attributes.with(AttributeKeys.OWNER, client.owner()).with(AttributeKeys.PROGRAM, client.program()));
     }
 
+    /** The same program with the owner of another one, or without an owner if that one has none. */
+    public ProgramCode ownedAs(ProgramCode other) {
+        return with(other.attributes
+                .get(AttributeKeys.OWNER)
+                .map(owner -> attributes.with(AttributeKeys.OWNER, owner))
+                .orElseGet(() -> attributes.without(AttributeKeys.OWNER)));
+    }
+
     public Optional<Provenance> provenance() {
         return attributes.get(AttributeKeys.OWNER).map(owner -> new Provenance(owner, text(AttributeKeys.PROGRAM)));
     }

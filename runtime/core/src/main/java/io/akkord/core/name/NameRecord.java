@@ -106,7 +106,7 @@ public record NameRecord(
                 new NameRecord(
                         StatusReport.of(state, id, 0, message),
                         state.endedMillis(),
-                        SubmissionHash.of(state.submission().segments().get(0)),
+                        SubmissionHash.ofFirstRun(state),
                         Summaries.provenance(state),
                         areFew ? Optional.of(outputs(state, results, wanted)) : Optional.empty()),
                 wanted);

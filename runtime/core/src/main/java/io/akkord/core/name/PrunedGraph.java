@@ -34,7 +34,7 @@ public final class PrunedGraph {
                 || command instanceof GraphCommand.RequestCancel
                 || command instanceof GraphCommand.SealGraph) {
             return new ClientReply.Accepted(name.status());
-        } else if (command instanceof GraphCommand.GetListing) {
+        } else if (command instanceof GraphCommand.GetListing || command instanceof GraphCommand.SignalWithStart) {
             return new ClientReply.Deleted();
         } else if (command instanceof GraphCommand.DescribeGraph) {
             return new ClientReply.Described(new GraphSummary(

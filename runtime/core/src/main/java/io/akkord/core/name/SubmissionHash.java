@@ -1,5 +1,6 @@
 package io.akkord.core.name;
 
+import io.akkord.core.await.Inheritance;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.GraphSegment;
@@ -7,6 +8,7 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.LayoutHeader;
+import io.akkord.core.supervisor.state.GraphView;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -30,6 +32,14 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 segment.operationTable().stream().anyMatch(SubmissionHash::hasKnownInstructions)
                         ? hash(segment, SubmissionHash::hasKnownInstructions)
                         : byNames);
+    }
+
+    /** Returns the hash of the submission that the name of a graph belongs to. */
+    public static SubmissionHash ofFirstRun(GraphView state) {
+        Inheritance earlier = state.inheritance();
+        return earlier.hasEarlierRuns()
+                ? new SubmissionHash(earlier.first().byNames(), earlier.first().byInstructions())
+                : of(state.submission().segments().get(0));
     }
 
     /** Whether both ask for the same work. */

@@ -101,6 +101,14 @@ public sealed interface GraphCommand {
     /** From an operator, in a cluster of the newest version: end the pause. Answer as for {@link SubmitGraph}. */
     record UnpauseGraph(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
+    /**
+     * Sends a signal, and starts a further run with these encoded tasks if the graph has ended. The answer is as for {@link
+     * SendSignal}, or {@link ClientReply.Deleted} if only the record of the name is left.
+     */
+    record SignalWithStart(
+            long id, String name, List<String> types, byte[] value, byte[] tasks, Recipient<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
+
     /** From an operator, in a cluster of the newest version: all retries are due at once. Answer as for {@link SubmitGraph}. */
     record RetryNow(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 

@@ -9,6 +9,7 @@ import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.TasksByWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.CleanUps;
+import io.akkord.core.supervisor.runs.Continuation;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.PendingReleases;
 import io.akkord.core.supervisor.status.ReplacedSteps;
@@ -46,6 +47,9 @@ final class GraphCompletion {
                         || state.counts().reruns() > 0)) {
             return;
         }
+        if (Continuation.isDue(state)) {
+            return;
+        }
         Optional<String> failure =
                 Optional.ofNullable(state.failures().first()).map(any -> firstFailure(ResultLookup.failed(state)));
         GraphStatus.State outcome = failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
@@ -66,7 +70,8 @@ final class GraphCompletion {
 
     /** A declared workflow or a saga that has done all its work must not look undone, so a cancellation that it has not seen does not count. */
     private boolean cameTooLate() {
-        return (state.calls().with(CallHeader.Role.COMMIT).findAny().isPresent()
+        return state.continuation().isEmpty()
+                && (state.calls().with(CallHeader.Role.COMMIT).findAny().isPresent()
                         || state.cleanUps()
                                 .interruptedTasks()
                                 .anyMatch(task -> state.graph().operation(task).isWorkflow()))

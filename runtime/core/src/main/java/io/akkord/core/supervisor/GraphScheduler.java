@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.graph.growth.CallTable;
@@ -28,6 +29,7 @@ import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.futures.HandlerGate;
 import io.akkord.core.supervisor.limits.LimitGate;
+import io.akkord.core.supervisor.runs.NextRun;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
@@ -55,6 +57,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -106,6 +109,7 @@ public final class GraphScheduler {
     private boolean presentChanged;
 
     private String pause = "";
+    private BooleanSupplier holdsDispatch = () -> false;
 
     public GraphScheduler(GraphState truth, SchedulerSettings settings) {
         this.truth = truth;
@@ -242,6 +246,23 @@ public final class GraphScheduler {
         pause = reason;
     }
 
+    /** Nothing is dispatched during the change from one run to the next. */
+    public void holdDispatchWhile(BooleanSupplier condition) {
+        holdsDispatch = condition;
+    }
+
+    /** Decides that a further run begins, which needs another scheduler. All earlier decisions must be committed. */
+    public Decision beginRun(NextRun next, long wallMillis) {
+        arrivals.closeGraph(List.of());
+        List<GraphEvent> events = next.events(state, waits.numberToStore(), wallMillis);
+        events.forEach(truth::apply);
+        return new Decision(events, recorder.take().instructions());
+    }
+
+    public boolean supports(ClusterFeature feature) {
+        return recorder.supports(feature);
+    }
+
     /** Workers of earlier lives whose processes are known to be gone need not be waited for. */
     public void knownDead(Set<String> workerIds) {
         missing.knownDead(workerIds);
@@ -355,7 +376,7 @@ public final class GraphScheduler {
         ending.end(wallMillis);
         ending.settle();
         pausing.advance();
-        if (!isPaused()) {
+        if (!isPaused() && !holdsDispatch.getAsBoolean()) {
             dispatcher.dispatch(nowNanos);
             if (changedCode.advance(deploys, wallMillis)) {
                 dispatcher.dispatch(nowNanos);

@@ -4,6 +4,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.ValueComparison;
+import io.akkord.core.name.SubmissionHash;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Resubmission {
 
     /** Closes what was sent again. */
     SubmissionReply close(long ofSequence, int count, long digest) {
-        if (ofSequence == 0 && digest == state.submission().digest()) {
+        if (ofSequence == 0 && (digest == state.submission().digest() || isOfFirstRun(digest))) {
             parts.clear();
             return SubmissionReply.TAKEN;
         }
@@ -59,12 +60,21 @@ final class Resubmission {
         return reception;
     }
 
+    private boolean isOfFirstRun(long digest) {
+        return state.inheritance().hasEarlierRuns()
+                && digest == state.inheritance().first().digest();
+    }
+
     private SubmissionReply compare(byte[] encoded) {
         GraphSegment given;
         try {
             given = SegmentCodec.decode(encoded);
         } catch (IllegalArgumentException malformed) {
             return new SubmissionReply.Refused("the graph is malformed: " + malformed.getMessage());
+        }
+        if (state.inheritance().hasEarlierRuns()
+                && SubmissionHash.ofFirstRun(state).matches(SubmissionHash.of(given))) {
+            return SubmissionReply.TAKEN;
         }
         List<GraphSegment> sent = state.submission().segments();
         return SubmissionReply.of(

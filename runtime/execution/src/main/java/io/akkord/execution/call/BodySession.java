@@ -55,6 +55,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     private final Supplier<Session> outerSessions;
 
     private @Nullable Session outer;
+    private int openSagas;
 
     /**
      * @param task number of the body's task
@@ -220,6 +221,21 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
+    public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        actions.signal(GraphId.of(graph), name, idempotencyKey, unique -> outer().signalWithStart(
+                        graph, workflow, name, value, idempotencyKey));
+    }
+
+    @Override
+    public <T> T continueAsNew(Task<T> next) {
+        if (openSagas > 0) {
+            throw new GraphRejectedException(
+                    "a workflow cannot continue as a new run inside of a saga, whose undos the new run would not have; call continueAsNew after Saga.run has returned");
+        }
+        throw RunEnd.record(caller, own, next);
+    }
+
+    @Override
     public <T> Task<T> publish(String name, Task<T> task) {
         Task<T> published = published(name);
         actions.on(((Awaited.Result) published.awaited().orElseThrow()).graph(), "publish", () -> outer().publish(
@@ -266,6 +282,16 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public Coordination coordination() {
         return outer().coordination();
+    }
+
+    @Override
+    public void beginSaga() {
+        openSagas++;
+    }
+
+    @Override
+    public void endSaga() {
+        openSagas--;
     }
 
     @Override

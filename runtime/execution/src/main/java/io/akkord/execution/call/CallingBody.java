@@ -88,6 +88,11 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     @Override
+    public long life() {
+        return row.life();
+    }
+
+    @Override
     public int clusterVersion() {
         return row.version;
     }

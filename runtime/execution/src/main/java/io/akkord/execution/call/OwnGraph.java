@@ -16,6 +16,11 @@ public interface OwnGraph {
 
     GraphId id();
 
+    /** Returns the {@linkplain io.akkord.core.graph.GraphIncarnation incarnation} of the graph. */
+    default long life() {
+        return 0;
+    }
+
     /** Returns the cluster version whose formats the calls of the body may use. */
     default int clusterVersion() {
         return ClusterVersion.NEWEST;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -290,6 +291,19 @@ public final class CheckpointStore {
             folderOf(graph).delete();
         } catch (IOException e) {
             throw new CheckpointException("the stored results in " + placeOf(graph) + " cannot be deleted: " + e, e);
+        }
+    }
+
+    /**
+     * Deletes the results and values of a graph that have these numbers.
+     *
+     * @throws StoreAwayException if some could not be deleted
+     */
+    public void delete(GraphId graph, IntPredicate numbers) {
+        try {
+            folderOf(graph).delete(numbers);
+        } catch (IOException e) {
+            throw new StoreAwayException("the stored results in " + placeOf(graph) + " cannot be deleted: " + e, e);
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -45,12 +46,17 @@ record ResultFolder(ResultFiles files, GraphId graph) {
         return !equal.isEmpty() && !equal.contains(true);
     }
 
-    void delete() throws IOException {
-        for (String name : files.names(graph.key())) {
-            if (isResult(name)) {
-                files.delete(within(name));
+    void delete(IntPredicate numbers) throws IOException {
+        for (String file : files.names(graph.key())) {
+            Matcher name = NAME.matcher(file);
+            if (name.matches() && numbers.test((int) Long.parseLong(name.group(1))) && isResult(file)) {
+                files.delete(within(file));
             }
         }
+    }
+
+    void delete() throws IOException {
+        delete(any -> true);
         if (!files.deleteIfEmpty(graph.key())) {
             if (hasResults()) {
                 throw new IOException("results were stored there meanwhile");

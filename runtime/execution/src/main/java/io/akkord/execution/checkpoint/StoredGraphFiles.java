@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +40,16 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
     @Override
     public void release(int number) {
         CompletionStage<Void> unused = ordered.apply(() -> values.release(number));
+    }
+
+    @Override
+    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
+        answerOf(ordered.apply(() -> {
+                            values.store().retire(values.graph(), retiredLife);
+                            values.store().delete(values.graph(), numbers);
+                        })
+                        .thenApply(done -> retiredLife))
+                .thenAccept(answer);
     }
 
     @Override

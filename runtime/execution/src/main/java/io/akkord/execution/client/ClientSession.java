@@ -188,6 +188,25 @@ public abstract class ClientSession implements Session, RuntimeSession {
     }
 
     @Override
+    public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        recording()
+                .ifPresentOrElse(
+                        own -> own.signalWithStart(graph, workflow, name, value, idempotencyKey),
+                        () -> requests.signalWithStart(
+                                GraphId.of(graph),
+                                workflow,
+                                OutsideValues.signalId(name, idempotencyKey),
+                                name,
+                                value,
+                                graphEncoder(ClusterVersion.NEWEST)));
+    }
+
+    @Override
+    public <T> T continueAsNew(Task<T> next) {
+        return isInTask() ? Session.current().continueAsNew(next) : Session.super.continueAsNew(next);
+    }
+
+    @Override
     public <T> Task<T> publish(String name, Task<T> task) {
         return recording().map(own -> own.publish(name, task)).orElseGet(() -> Session.super.publish(name, task));
     }

@@ -1,7 +1,9 @@
 package io.akkord.execution.client;
 
+import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
@@ -10,14 +12,19 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** What a session asks of graphs that it need not have submitted. Each returns when the journal holds it. Thread-safe. */
 public record GraphRequests(Session session, GatewayClient gateway, Submitter submitter) {
@@ -25,9 +32,56 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     /** Whoever scatters an equal value sends the same signal. */
     private static final long SCATTERING = 0;
 
+    /** A signal and the run that it starts travel in one message. */
+    private static final int MOST_STARTING_BYTES = 120 << 10;
+
     void signal(GraphId graph, long id, String name, Object value, ValueEncoder encoder) {
         submitter.beginning(graph.value()).ifPresent(gateway.runtime()::await);
         send(graph, id, name, value, OutsideValues.signal(name, value, encoder));
+    }
+
+    void signalWithStart(GraphId graph, Task<?> workflow, long id, String name, Object value, ValueEncoder encoder) {
+        if (!gateway.finish(gateway.version().supports(ClusterFeature.FURTHER_RUNS))) {
+            throw new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal("a signal that starts a run"));
+        }
+        if (!UserNames.mayBe(graph) || StandingGraphs.isEntity(graph.value())) {
+            throw new IllegalArgumentException(
+                    "the name " + graph + " is not that of a workflow with a journal; choose another name");
+        }
+        byte[] bytes = OutsideValues.signal(name, value, encoder);
+        byte[] tasks = SegmentCodec.encode(new GraphCompiler(encoder, GraphOptions.DEFAULT)
+                .extend(Graph.of(workflow).outputs()));
+        if (bytes.length + tasks.length > MOST_STARTING_BYTES) {
+            throw new GraphRejectedException("the signal and the workflow that it starts take "
+                    + (bytes.length + tasks.length) + " bytes, and the limit is " + MOST_STARTING_BYTES
+                    + "; keep large values elsewhere, and send a reference to them");
+        }
+        Function<Recipient<ClientReply>, GraphCommand> request =
+                client -> new GraphCommand.SignalWithStart(id, name, Supertypes.of(value), bytes, tasks, client);
+        ClientReply reply = gateway.finish(gateway.ask(graph.value(), request));
+        if (reply instanceof ClientReply.Deleted) {
+            deleteEnded(gateway, graph);
+        }
+        if (reply instanceof ClientReply.Deleted || reply instanceof ClientReply.Status) {
+            startFirstRun(graph, workflow);
+            reply = gateway.finish(gateway.ask(graph.value(), request));
+        }
+        if (!(reply instanceof ClientReply.Accepted)) {
+            throw reply instanceof ClientReply.Status ? ResultFetcher.unknown(graph) : ResultFetcher.exception(reply);
+        }
+    }
+
+    /** Another client may have started the workflow with other arguments meanwhile. */
+    private void startFirstRun(GraphId graph, Task<?> workflow) {
+        try {
+            session.submit(workflow, GraphOptions.DEFAULT.withId(graph.value()));
+        } catch (GraphRejectedException refused) {
+            if (!(gateway.finish(gateway.ask(graph.value(), GraphCommand.GetStatus::new))
+                            instanceof ClientReply.Status known
+                    && known.status().tasks() > 0)) {
+                throw refused;
+            }
+        }
     }
 
     <T> Task<T> scatter(T value, ValueEncoder encoder) {

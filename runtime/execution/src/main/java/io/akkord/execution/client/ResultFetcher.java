@@ -1,6 +1,7 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
@@ -83,7 +84,7 @@ public final class ResultFetcher {
     private CompletionStage<@Nullable Object> fetch(
             GraphId id, String key, ClientReply.ResultAt at, OptionalLong since) {
         return transfer.fetch(at, codec)
-                .<@Nullable Object>thenApply(Intake.Taken::value)
+                .thenCompose(taken -> confirmed(id, key, at, taken))
                 .exceptionallyCompose(error ->
                         onFailedFetch(id, key, Results.causeOf(error), since.orElseGet(gateway.runtime()::nanos)));
     }
@@ -161,5 +162,15 @@ public final class ResultFetcher {
             return RefusalException.rejection(refused.message(), refused.attributes());
         }
         return new AkkordException("unexpected answer: " + reply);
+    }
+
+    /** An entity may have begun a further run during the fetch, in which the number belongs to another task. */
+    private CompletionStage<@Nullable Object> confirmed(
+            GraphId id, String key, ClientReply.ResultAt at, Intake.Taken taken) {
+        CompletionStage<ClientReply> place =
+                EntityGraph.isAnswer(key) ? end(id, key) : CompletableFuture.completedFuture(at);
+        return place.thenCompose(now -> now instanceof ClientReply.ResultAt same && same.task() == at.task()
+                ? CompletableFuture.<@Nullable Object>completedFuture(taken.value())
+                : take(id, key, now, OptionalLong.empty()));
     }
 }

@@ -40,7 +40,8 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
     private final InlineCoordinator coordinator;
     private final InlineCluster cluster;
     private final GraphId id;
-    private final GraphView state;
+    private GraphView state;
+    private final GraphState truth;
     private final LoopProcess process;
     private final GraphHistory history;
     private final SupervisorMailbox mailbox;
@@ -51,6 +52,7 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         this.coordinator = coordinator;
         this.cluster = coordinator.cluster;
         this.id = id;
+        this.truth = replayed;
         this.state = replayed.view();
         this.process = coordinator.process.component();
         this.history = id.isTransient() ? new UnjournaledHistory() : new InlineHistory(cluster.journal, id);
@@ -75,6 +77,8 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
 
     @Override
     public void commit(List<GraphEvent> events, Runnable confirmed) {
+        // These events may begin a further run.
+        state = truth.view();
         ClusterListener.Commit commit = new ClusterListener.Commit(process, id, state, events);
         try {
             cluster.listener().beforeCommit(commit);

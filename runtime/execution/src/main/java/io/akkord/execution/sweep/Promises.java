@@ -63,7 +63,7 @@ final class Promises {
         for (GraphEvent event : commit.events()) {
             if (event instanceof GraphEvent.GraphSubmitted
                     && graphs.remove(commit.graph().value()) != null) {
-                // The program has deleted the graph, and uses its name again.
+                // The graph has a further run, or the program has deleted it and uses its name again.
                 reasonsToRepeat++;
             }
             if (event instanceof GraphEvent.TaskFailed

@@ -16,6 +16,7 @@ import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.BodySession;
 import io.akkord.execution.call.CallingBody;
+import io.akkord.execution.call.RunEnd;
 import io.akkord.execution.call.ThreadSuspension;
 import io.akkord.execution.call.Unwinding;
 import io.akkord.execution.call.WorkflowThreads;
@@ -179,6 +180,8 @@ final class TaskCalls {
         }
         try {
             return task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);
+        } catch (RunEnd continues) {
+            return null;
         } finally {
             if (permit != null) {
                 permit.end();

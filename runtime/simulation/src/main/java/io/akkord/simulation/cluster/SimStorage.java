@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** The journal, the checkpoint store and the held events, as one supervisor sees them. */
@@ -56,6 +57,11 @@ final class SimStorage implements GraphHistory, GraphFiles, HeldEvents {
                         World.ID, state, world.graphs().policy(), world.time().wallMillis())
                 ? Optional.of(NameRecord.draft(World.ID, state).withoutValues())
                 : Optional.empty();
+    }
+
+    @Override
+    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
+        answer.accept(new StoreAnswer.Done<>(retiredLife));
     }
 
     @Override

@@ -34,7 +34,9 @@ public record CallHeader(Set<Role> roles, Position position, List<Reuse> reuses,
         /** The call ends a saga and keeps its steps. */
         COMMIT,
         /** The call is an {@link #AWAIT} that also cancels its subject. */
-        WITHDRAW
+        WITHDRAW,
+        /** The call holds the tasks of the next run, which begins when this run has completed. */
+        CONTINUE
     }
 
     /** Counts what a replay can match only by its order. A count is -1 if it is unknown. */

@@ -52,6 +52,15 @@ public final class Growth {
         return new PackedWriter().oneByte(BYTES).bytes(bytes).toBytes();
     }
 
+    /** The reverse of {@link #asValue}. */
+    public static byte[] fromValue(byte[] value) {
+        PackedReader in = new PackedReader(value);
+        if (in.oneByte() != BYTES) {
+            throw new IllegalArgumentException("the result of a growing task does not contain tasks");
+        }
+        return in.bytes();
+    }
+
     /** Compresses an encoded segment. Only kinds of tasks that no earlier release knows may return this form. */
     public static byte[] compressed(byte[] segment) {
         try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(segment))) {
@@ -79,11 +88,7 @@ public final class Growth {
      * @throws IllegalArgumentException if it is damaged
      */
     static GraphSegment of(byte[] result, int inputs) {
-        PackedReader in = new PackedReader(result);
-        if (in.oneByte() != BYTES) {
-            throw new IllegalArgumentException("the result of a growing task does not contain tasks");
-        }
-        return standingAlone(inflated(in.bytes()), inputs);
+        return standingAlone(inflated(fromValue(result)), inputs);
     }
 
     /** The segment of an encoded call, which reads nothing of the graph. */

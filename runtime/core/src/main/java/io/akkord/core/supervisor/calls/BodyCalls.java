@@ -15,6 +15,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.Choices;
 import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.runs.Continuation;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.waits.WaitGate;
@@ -196,6 +197,10 @@ public final class BodyCalls {
         }
         int before = state.calls().awaitedLastBy(task);
         try {
+            Optional<String> refusal = Continuation.refusal(state, task, called.tasks());
+            if (refusal.isPresent()) {
+                return refusal;
+            }
             recorder.record(new GraphEvent.TasksCalled(called.call(), shared.resolve(called.tasks())));
         } catch (IllegalArgumentException unfit) {
             return Optional.of(String.valueOf(unfit.getMessage()));

@@ -38,8 +38,11 @@ public final class Recorder {
      * @throws IllegalArgumentException if a segment does not fit the graph; nothing is recorded then
      */
     public void record(GraphEvent event) {
-        truth.apply(event);
-        events.add(event);
+        // A late answer of the store may still reach the scheduler of an earlier run.
+        if (truth.view().equals(state)) {
+            truth.apply(event);
+            events.add(event);
+        }
     }
 
     public void raiseVersion(int version) {

@@ -25,7 +25,7 @@ public sealed interface GraphEvent {
     static Optional<GraphCompleted> endAfter(GraphEvent event, Optional<GraphCompleted> before) {
         return event instanceof GraphCompleted end
                 ? Optional.of(end)
-                : before.filter(any -> !(event instanceof GraphResumed));
+                : before.filter(any -> !(event instanceof GraphResumed || event instanceof RunBegan));
     }
 
     /** A supervisor began a life: persisted before anything else that it does. */
@@ -409,6 +409,18 @@ public sealed interface GraphEvent {
      * @param last whether it is the last piece
      */
     record GraphRestated(long number, int index, byte[] state, boolean last) implements GraphEvent {}
+
+    /**
+     * A further run begins under the graph's name, and nothing that was recorded before counts any more. A history may begin with
+     * it. {@link RunInherited} and the submission of the run follow in the same commit.
+     *
+     * @param number of this event
+     * @param epoch of the supervisor that records it
+     */
+    record RunBegan(long number, long epoch, long wallMillis) implements GraphEvent {}
+
+    /** A piece of what a run takes over: its {@link io.akkord.core.await.Inheritance}, signals and exposed values. */
+    record RunInherited(byte[] piece, boolean last) implements GraphEvent {}
 
     /**
      * Everything of the graph that has ended is deleted, up to this event: its id is free again. A history may begin with

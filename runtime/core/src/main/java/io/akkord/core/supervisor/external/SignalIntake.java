@@ -86,6 +86,12 @@ final class SignalIntake {
 
     private void onStored(GraphCommand.SendSignal signal, int number, StoreAnswer<Given> answer) {
         List<Recipient<ClientReply>> senders = Objects.requireNonNull(storing.remove(signal.id()));
+        if (!graph.isCurrent()) {
+            // The next run stores the value under a number of its own.
+            graph.host().files().release(number);
+            graph.host().self().tell(signal);
+            return;
+        }
         if (answer instanceof StoreAnswer.Unknown) {
             // A workflow would record a refusal. Without an answer, the sender repeats the signal.
             graph.warn("a signal to graph " + graph.id() + " waits: " + answer.reason());

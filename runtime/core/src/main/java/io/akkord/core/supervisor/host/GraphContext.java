@@ -9,9 +9,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What all parts of one supervisor share. */
+/** What all parts of one supervisor share during one run of its graph. */
 public final class GraphContext {
     private final GraphId id;
+    private final GraphState truth;
     private final GraphView state;
     private final GraphScheduler scheduler;
     private final SupervisorHost host;
@@ -19,6 +20,7 @@ public final class GraphContext {
 
     public GraphContext(GraphId id, GraphState state, SupervisorHost host) {
         this.id = id;
+        this.truth = state;
         this.state = state.view();
         this.host = host;
         this.scheduler = new GraphScheduler(state, host.settings().scheduling());
@@ -31,6 +33,11 @@ public final class GraphContext {
 
     public GraphView state() {
         return state;
+    }
+
+    /** Whether no further run has begun, which has a context of its own. */
+    public boolean isCurrent() {
+        return truth.view().equals(state);
     }
 
     public GraphScheduler scheduler() {

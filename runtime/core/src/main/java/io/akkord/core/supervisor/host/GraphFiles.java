@@ -5,6 +5,7 @@ import io.akkord.core.await.Given;
 import io.akkord.core.protocol.ClientReply;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** The files of one graph in the checkpoint store. Answers may be given on any thread. */
@@ -17,6 +18,9 @@ public interface GraphFiles {
             int number, GraphId owner, ClientReply.ResultStored result, Consumer<StoreAnswer<Optional<Given>>> answer);
 
     void release(int number);
+
+    /** Deletes the files with these numbers, after it has retired an incarnation unless that is 0. The answer is the incarnation. */
+    void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer);
 
     /**
      * Moves away the files of an earlier graph with this id.

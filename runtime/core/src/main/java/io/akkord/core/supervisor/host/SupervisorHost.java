@@ -82,6 +82,9 @@ public interface SupervisorHost {
         return segment;
     }
 
+    /** A further run has begun, which has another state and another scheduler. */
+    default void runBegan() {}
+
     /** For metrics. The list may be empty. */
     default void carriedOut(List<GraphEvent> events) {}
 

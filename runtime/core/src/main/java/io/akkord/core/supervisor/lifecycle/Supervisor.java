@@ -44,30 +44,40 @@ public final class Supervisor {
         UNHANDLED
     }
 
-    private final CommitGate gate;
-    private final GraphContext graph;
+    private final GraphState state;
     private final SupervisorHost host;
-    private final GraphScheduler scheduler;
-    private final WorkerLinks links;
-    private final WorkerChanges workers;
-    private final CatalogueEntry entry;
-    private final HeldReplies replies;
-    private final ClientRequests requests;
-    private final StaleResultCleanup cleanup;
-    private final ExternalRequests external;
-    private final OperatorReports reports;
-    private final JournalCompaction compaction;
-    private final Expiry expiry;
-    private final Dormancy dormancy;
-    private final SupervisorTimers timers;
+
+    // Each run of the graph has parts of its own.
+    private CommitGate gate;
+    private GraphContext graph;
+    private GraphScheduler scheduler;
+    private WorkerLinks links;
+    private WorkerChanges workers;
+    private CatalogueEntry entry;
+    private HeldReplies replies;
+    private ClientRequests requests;
+    private StaleResultCleanup cleanup;
+    private ExternalRequests external;
+    private OperatorReports reports;
+    private JournalCompaction compaction;
+    private Expiry expiry;
+    private Dormancy dormancy;
+    private SupervisorTimers timers;
+    private FurtherRuns runs;
+
     private boolean isOutdated;
     private boolean hasHandedOver;
     private boolean isDecisionPostponed;
 
     public Supervisor(GraphId id, GraphState replayed, SupervisorHost host) {
-        this.gate = new CommitGate(replayed, host);
-        this.graph = new GraphContext(id, replayed, host);
+        this.state = replayed;
         this.host = host;
+        assemble(id);
+    }
+
+    private void assemble(GraphId id) {
+        this.gate = new CommitGate(state, host);
+        this.graph = new GraphContext(id, state, host);
         this.scheduler = graph.scheduler();
         this.links = new WorkerLinks(graph);
         this.workers = new WorkerChanges(graph);
@@ -82,6 +92,23 @@ public final class Supervisor {
         this.expiry = new Expiry(graph, () -> id.isTransient() && !results.haveGivenOutputs());
         this.dormancy = new Dormancy(graph);
         this.timers = new SupervisorTimers(graph, expiry, dormancy, this::onTick);
+        this.runs = new FurtherRuns(graph, replies, entry);
+    }
+
+    /** Goes on with the run that has just been committed, under a new epoch. */
+    private void enterNextRun() {
+        ClientRequests formerRequests = requests;
+        CatalogueEntry formerEntry = entry;
+        List<GraphCommand.SignalWithStart> starters = runs.requests();
+        timers.stop();
+        workers.graphEnded();
+        assemble(graph.id());
+        host.runBegan();
+        requests.takeOver(formerRequests);
+        entry.takeOver(formerEntry);
+        timers.restartTick();
+        beginEpoch();
+        starters.forEach(runs::take);
     }
 
     public GraphScheduler scheduler() {
@@ -157,7 +184,8 @@ public final class Supervisor {
                 || takeFromNode(command)
                 || requests.take(command)
                 || reports.take(command)
-                || external.take(command);
+                || external.take(command)
+                || runs.take(command);
         if (isOutdated && !graph.id().isTransient()) {
             return Outcome.STOP;
         }
@@ -262,14 +290,14 @@ public final class Supervisor {
     /** Decides on all that has arrived. Returns the decision if it needs a commit, and otherwise carries it out. */
     public Optional<Decision> decide() {
         Decision fresh = nextDecision();
-        if (!replies.needsCommit() && gate.holds(fresh)) {
+        if (!replies.needsCommit() && !runs.isDue() && gate.holds(fresh)) {
             instruct(fresh);
             return Optional.empty();
         }
         Decision decision = gate.withHeld(fresh);
         if (decision.events().isEmpty()) {
             carryOut(decision);
-            return Optional.empty();
+            return runs.next().map(next -> scheduler.beginRun(next, graph.wallMillis()));
         }
         return Optional.of(decision);
     }
@@ -299,6 +327,13 @@ public final class Supervisor {
     public void carryOut(Decision decision) {
         List<GraphEvent> events = decision.events();
         instruct(decision);
+        if (!graph.isCurrent()) {
+            enterNextRun();
+            return;
+        }
+        if (!events.isEmpty()) {
+            runs.committed();
+        }
         compaction.recorded(events);
         host.carriedOut(events);
         entry.usage().afterDecision();

@@ -73,4 +73,9 @@ final class SupervisorTimers {
         alarmMillis = Long.MAX_VALUE;
         graph.requestDecision();
     }
+
+    void stop() {
+        tick.cancel();
+        alarm.cancel();
+    }
 }

@@ -59,13 +59,23 @@ public final class CatalogueEntry {
                 taken -> catalogue.tell(new CatalogueCommand.ReportUsage(taken, self)));
     }
 
+    /** The entry stays if the previous run has not ended the graph. */
+    public void takeOver(CatalogueEntry previous) {
+        if (!previous.scheduler.isEnded()) {
+            entered = previous.entered;
+            woken = previous.woken;
+            seconds = previous.seconds;
+            previous.waiting.forEach(this::accept);
+        }
+    }
+
     /** What the catalogue holds against the quota of the graph's owner. */
     public UsageMeter usage() {
         return usage;
     }
 
     /** Accepts the client's submission once the graph is entered. */
-    void accept(Recipient<ClientReply> client) {
+    public void accept(Recipient<ClientReply> client) {
         if (entered || id.isTransient() || scheduler.isEnded()) {
             tellAccepted(client);
             return;

@@ -18,7 +18,7 @@ public final class ClientRequests {
     private final ResultReplies results;
     private final CatalogueEntry entry;
     private final ClientChanges changes;
-    private final Clients clients = new Clients();
+    private Clients clients = new Clients();
     private long lastUseNanos;
     private long lastQuestionNanos;
 
@@ -31,6 +31,11 @@ public final class ClientRequests {
         this.changes = new ClientChanges(graph, replies, entry);
         this.lastUseNanos = graph.nanos();
         this.lastQuestionNanos = lastUseNanos;
+    }
+
+    /** The clients that watch or wait for the previous run follow the graph to this one. */
+    public void takeOver(ClientRequests previous) {
+        clients = previous.clients;
     }
 
     /** Returns false for any other command. */

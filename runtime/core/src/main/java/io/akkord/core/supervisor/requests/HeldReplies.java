@@ -62,7 +62,7 @@ public final class HeldReplies {
     }
 
     /** Asks for a commit, and runs the reply after it. */
-    void afterCommit(Runnable reply) {
+    public void afterCommit(Runnable reply) {
         urgent.add(reply);
         graph.requestDecision();
     }

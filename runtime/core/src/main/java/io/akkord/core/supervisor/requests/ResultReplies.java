@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.requests;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.host.GraphContext;
@@ -38,7 +39,7 @@ public final class ResultReplies {
         }
         if (result instanceof TaskResult.InJournal journal) {
             given.set(journal.task(), scheduler.results().isOutput(journal.task()));
-            read(journal.task(), journal.eventNumber(), client);
+            read(key, journal.task(), journal.eventNumber(), client);
         } else {
             graph.host().reply(client, reply(scheduler.results().shown(key), result));
         }
@@ -74,6 +75,14 @@ public final class ResultReplies {
         if (result instanceof TaskResult.Cancelled cancelled) {
             return new ClientReply.ResultCancelled(cancelled.message());
         }
+        if (result instanceof TaskResult.Kept kept) {
+            return new ClientReply.ResultInline(kept.value());
+        }
+        if (result instanceof TaskResult.Forgotten) {
+            return new ClientReply.ResultMissing(
+                    "graph " + id + " no longer has \"" + key
+                            + "\", because an entity keeps only its latest answers; the call was not run again, so read the entity's state with a new call");
+        }
         if (result instanceof TaskResult.Released) {
             return new ClientReply.ResultMissing(
                     "the result of " + key + " was released because no task needed it any longer; mark the task"
@@ -88,14 +97,19 @@ public final class ResultReplies {
                 + (scheduler.isEnded() ? "" : NamedTask.NOT_YET));
     }
 
-    private void read(int task, long event, Recipient<ClientReply> client) {
+    private void read(String key, int task, long event, Recipient<ClientReply> client) {
         graph.host()
                 .history()
                 .recent(task, event)
                 .ifPresentOrElse(
                         value -> graph.host().reply(client, new ClientReply.ResultInline(value)),
-                        () -> graph.readResults(
-                                new int[] {task}, new long[] {event}, answer -> onRead(task, answer, client)));
+                        () -> graph.readResults(new int[] {task}, new long[] {event}, answer -> {
+                            if (graph.isCurrent()) {
+                                onRead(task, answer, client);
+                            } else {
+                                graph.host().self().tell(new GraphCommand.GetResult(key, client));
+                            }
+                        }));
     }
 
     /** While the journal is unavailable, the client gets no answer and asks again. */

@@ -53,6 +53,8 @@ final class EventAppliers {
         on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
         on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);
+        on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunBegan.class, lifecycle::runBegan);
+        on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunInherited.class, lifecycle::inherited);
 
         on(GraphEvent.GraphExtended.class, segments::extended);
         on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));

@@ -15,10 +15,10 @@ import java.util.TreeMap;
  */
 public final class GraphState {
 
-    private final GraphTruth truth = new GraphTruth();
-    private final EventAppliers appliers = new EventAppliers(truth);
+    private GraphTruth truth = new GraphTruth();
+    private EventAppliers appliers = new EventAppliers(truth);
 
-    /** What there is to read; it changes with the state. */
+    /** What there is to read of the present run. It changes with the state until a further run begins. */
     public GraphView view() {
         return truth;
     }
@@ -35,6 +35,10 @@ public final class GraphState {
      *     recorded was tried before, so that this is met by decisions only.
      */
     public void apply(GraphEvent event) {
+        if (event instanceof GraphEvent.RunBegan) {
+            truth = new GraphTruth();
+            appliers = new EventAppliers(truth);
+        }
         appliers.apply(event);
     }
 

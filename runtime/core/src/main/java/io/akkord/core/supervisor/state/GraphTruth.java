@@ -4,6 +4,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ExposedValues;
+import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.ClusterVersion;
@@ -46,6 +47,7 @@ final class GraphTruth implements GraphView {
     final RetryTable retries = new RetryTable();
     final CleanUpTable cleanUps = new CleanUpTable();
     final ExposedValues exposed = new ExposedValues();
+    Inheritance inheritance = Inheritance.NONE;
 
     /** The flags of late tasks that are not to run, by vertex. */
     final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
@@ -81,6 +83,16 @@ final class GraphTruth implements GraphView {
 
     /** Told of changes; not part of the truth. */
     StateWatcher watcher = StateWatcher.NONE;
+
+    void inherit(Inheritance inherited) {
+        inheritance = inherited;
+        inherited.answers().values().forEach(answer -> waits.keep(answer.value()));
+    }
+
+    @Override
+    public Inheritance inheritance() {
+        return inheritance;
+    }
 
     /** A task has ended: its tries do not count any more, and nobody waits for what they have computed. */
     void noteEnd(int task) {

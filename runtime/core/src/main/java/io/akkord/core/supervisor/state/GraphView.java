@@ -3,10 +3,12 @@ package io.akkord.core.supervisor.state;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.await.ExposedValues;
+import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.graph.growth.Vertices;
@@ -16,6 +18,7 @@ import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.StateWatcher;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,5 +214,14 @@ public interface GraphView extends Vertices {
      */
     default boolean isKept(int task) {
         return !isSealed() && graph().hasKey(task) && graph().operation(task).kind() != OperationSpec.Kind.METHOD;
+    }
+
+    Inheritance inheritance();
+
+    /** The call by which the workflow has asked to continue as a new run. */
+    default OptionalInt continuation() {
+        return calls().with(CallHeader.Role.CONTINUE)
+                .filter(call -> !marks().isAbandoned(call) && !marks().isSuspended(call))
+                .max();
     }
 }

@@ -1,5 +1,7 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.await.Inheritance;
+import io.akkord.core.packed.PackedReader;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 
@@ -67,5 +69,22 @@ final class LifecycleApplier {
         truth.prunable = truth.eventNumber > 1;
         truth.eventNumber = gone.number();
         truth.epoch = gone.epoch();
+    }
+
+    /** The truth is empty at this point. */
+    void runBegan(GraphEvent.RunBegan began) {
+        truth.eventNumber = began.number();
+        truth.epoch = began.epoch();
+        truth.historyStart.set(began.number(), began.number());
+    }
+
+    void inherited(GraphEvent.RunInherited inherited) {
+        truth.historyStart.add(inherited.piece());
+        if (inherited.last()) {
+            PackedReader in = new PackedReader(truth.historyStart.whole());
+            truth.inherit(Inheritance.readFrom(in));
+            truth.waits.readFrom(in, true);
+            truth.exposed.readFrom(in);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.await.Inheritance;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -56,6 +57,9 @@ final class SnapshotTail {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             out.unsigned(truth.version).signed(truth.pausedMillis);
             truth.schedule.writeRestTo(out);
+            if (truth.inheritance.hasEarlierRuns()) {
+                truth.inheritance.writeTo(out);
+            }
         }
     }
 
@@ -126,6 +130,9 @@ final class SnapshotTail {
             truth.version = in.unsignedInt();
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
+            if (!in.atEnd()) {
+                truth.inherit(Inheritance.readFrom(in));
+            }
         } else {
             truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);
         }

@@ -35,7 +35,13 @@ public final class StatusReport {
                 state.isBegun() || state.isEnded() ? state.epoch() : 0,
                 liveWorkers,
                 message,
-                withSchedule(attributes(state), state));
+                withRun(withSchedule(attributes(state), state), state));
+    }
+
+    private static Attributes withRun(Attributes others, GraphView state) {
+        return state.inheritance().hasEarlierRuns()
+                ? others.with(GraphStatus.RUN, state.inheritance().run())
+                : others;
     }
 
     private static Attributes attributes(GraphView state) {

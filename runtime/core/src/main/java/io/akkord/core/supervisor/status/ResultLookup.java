@@ -1,6 +1,8 @@
 package io.akkord.core.supervisor.status;
 
 import io.akkord.api.EntityGraph;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskFailures;
@@ -37,15 +39,49 @@ public final class ResultLookup {
     private static TaskResult lookUp(GraphView state, String key) {
         NamedTask found = state.find(key);
         if (found instanceof NamedTask.Known known) {
-            return of(state, known.task());
+            return isContinued(state, known.task()) ? insteadOfNextRun(state) : of(state, known.task());
         }
         if (found instanceof NamedTask.Late late) {
             return halted(state, late.vertex()).orElseGet(TaskResult.Pending::new);
         }
-        return EntityGraph.isAnswer(key) ? new TaskResult.Pending() : new TaskResult.Unknown(key);
+        return EntityGraph.isAnswer(key) ? earlierAnswer(state, key) : new TaskResult.Unknown(key);
     }
 
-    static TaskResult of(GraphView state, int task) {
+    /** A workflow that continues as a new run returns nothing itself. */
+    private static boolean isContinued(GraphView state, int task) {
+        return state.tasks().isRecorded(task)
+                && state.continuation().stream()
+                        .anyMatch(call -> state.calls().id(call).task() == task);
+    }
+
+    private static TaskResult insteadOfNextRun(GraphView state) {
+        return state.outcome() == GraphStatus.State.FAILED && state.failures().first() != null
+                ? failed(state)
+                : new TaskResult.Pending();
+    }
+
+    /** A client asks for an answer only after its call was received. */
+    private static TaskResult earlierAnswer(GraphView state, String key) {
+        Long call = KeptAnswer.callOf(key).orElse(null);
+        if (call == null || !state.inheritance().hasEarlierRuns()) {
+            return new TaskResult.Pending();
+        }
+        KeptAnswer answer = state.inheritance().answers().get(call);
+        if (answer == null) {
+            return state.waits().hasReceived(call) ? new TaskResult.Pending() : new TaskResult.Forgotten();
+        }
+        if (answer.value().hasValue() && !state.isEnded()) {
+            return answer.value().stored() == 0
+                    ? new TaskResult.Kept(answer.value().inline())
+                    : new TaskResult.InCheckpoint(answer.value().stored());
+        }
+        return answer.thrown()
+                .<TaskResult>map(
+                        it -> new TaskResult.Failed(it.task(), it.node(), it.attempt(), List.of(), it.failure()))
+                .orElseGet(TaskResult.Forgotten::new);
+    }
+
+    public static TaskResult of(GraphView state, int task) {
         TaskTable tasks = state.tasks();
         if (state.halt(task) != 0) {
             return halted(state, task).orElseThrow();

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.status;
 
+import io.akkord.core.await.Given;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.growth.NamedTask;
@@ -40,9 +41,11 @@ public final class ResultQueries {
                 : 0;
     }
 
-    /** CRC32C of the result of a recorded task. */
+    /** CRC32C of the result of a recorded task, or of a stored value. */
     public int digest(int task) {
-        return state.tasks().digest(task);
+        return task >= Given.FIRST_STORED
+                ? state.waits().stored().getOrDefault(task, 0)
+                : state.tasks().digest(task);
     }
 
     /** Whether the result of a task is requested. */

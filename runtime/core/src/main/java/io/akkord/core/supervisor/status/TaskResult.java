@@ -29,4 +29,10 @@ public sealed interface TaskResult {
 
     /** The graph has no such task. */
     record Unknown(String key) implements TaskResult {}
+
+    /** An entity has given this small answer in an earlier run. */
+    record Kept(byte[] value) implements TaskResult {}
+
+    /** An entity no longer has the answer. */
+    record Forgotten() implements TaskResult {}
 }

@@ -45,13 +45,14 @@ public final class WaitGate implements Gate {
 
     private int operationsSeen;
     private int tasksSeen;
-    private int nextStored = Given.FIRST_STORED;
+    private int nextStored;
     private IntConsumer releases = task -> {};
 
     public WaitGate(GraphView state, Recorder recorder, TaskReports reports) {
         this.state = state;
         this.recorder = recorder;
         this.reports = reports;
+        this.nextStored = state.inheritance().firstStored();
         this.waiters = new Waiters(state.waits(), new Recording());
         this.retries = new RetryPauses(state, recorder, reports);
         deadlines.add(retries);

@@ -249,4 +249,9 @@ public final class TaskRow {
                 && options.role().isEmpty()
                 && options.resources().isEmpty();
     }
+
+    /** The {@linkplain GraphIncarnation incarnation} of its graph. */
+    public long life() {
+        return graph.life;
+    }
 }

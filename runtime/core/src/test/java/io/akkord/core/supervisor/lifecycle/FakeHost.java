@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** Hosts a supervisor  whose workers never answer. Its time, its journal and its disk are in the hands of the test. */
@@ -134,6 +135,11 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     @Override
     public GraphHistory history() {
         return (tasks, events, answer) -> answer.accept(readAnswer);
+    }
+
+    @Override
+    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
+        answer.accept(new StoreAnswer.Done<>(retiredLife));
     }
 
     @Override

@@ -58,9 +58,9 @@ public final class Follower {
         run = new Run(id, source.measured());
     }
 
-    /** Behind a deletion the id is another graph's. */
+    /** After a deletion the id is another graph's, and a further run is shown alone. */
     private synchronized void add(StoredEvent<GraphEvent> stored) {
-        if (stored.event() instanceof GraphEvent.GraphPruned) {
+        if (stored.event() instanceof GraphEvent.GraphPruned || stored.event() instanceof GraphEvent.RunBegan) {
             run = new Run(id, source.measured());
         }
         run.add(stored);

@@ -1,0 +1,273 @@
+package io.akkord;
+
+import static io.akkord.LedgerSteps.LEDGER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.EffectToken;
+import io.akkord.api.Entity;
+import io.akkord.api.GraphCancelledException;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
+import io.akkord.api.Saga;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import io.akkord.api.Workflow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FurtherRunsTest extends OnVirtualCluster {
+
+    /** Takes one item in each run. */
+    @Workflow("test-collector")
+    static List<String> collect(List<String> before) {
+        String item = inside(Task.awaiting("item", String.class));
+        if (item.equals("end")) {
+            return before;
+        }
+        List<String> items = new ArrayList<>(before);
+        items.add(item);
+        Session.current().expose("count", items.size());
+        return Session.current().continueAsNew(Task.call(FurtherRunsTest::collect, items));
+    }
+
+    @Workflow("test-late-collector")
+    static List<String> collectLater() {
+        inside(after(600));
+        return collect(List.of());
+    }
+
+    private static Task<List<String>> collector() {
+        return Task.call(FurtherRunsTest::collect, List.<String>of());
+    }
+
+    private static GraphStatus statusOf(GraphHandle<?> graph) {
+        return Results.await(graph.status());
+    }
+
+    private void send(String... items) {
+        List.of(items).forEach(item -> akkord.signal("items", "item", item));
+    }
+
+    @Test
+    void bufferedSignalsMoveToTheNextRunsInOrderAndTheHandleGetsTheLastResult() {
+        GraphHandle<List<String>> items = akkord.submit("items", Task.call(FurtherRunsTest::collectLater));
+        String large = "b".repeat(10_000);
+        send("a", large, "c", large + "d", "end");
+
+        assertThat(items.await()).containsExactly("a", large, "c", large + "d");
+        assertThat(statusOf(items).attribute(GraphStatus.RUN)).contains(5L);
+    }
+
+    @Test
+    void aLaterRunKeepsTheExposedValuesTheSignalKeysAndTheContentOfItsName() {
+        GraphHandle<List<String>> items = akkord.submit("items", collector());
+        akkord.signal("items", "item", "a", "message-1");
+        send("b");
+        restart(false);
+
+        akkord.signal("items", "item", "a", "message-1");
+        assertThat(Results.await(items.exposed("count", Integer.class))).contains(2);
+        assertThatThrownBy(() -> akkord.submit("items", Task.call(FurtherRunsTest::collect, List.of("other"))))
+                .isInstanceOf(GraphRejectedException.class);
+        GraphHandle<List<String>> again = akkord.submit("items", collector());
+        send("end");
+        assertThat(again.await()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aCancellationReachesALaterRun() {
+        GraphHandle<List<String>> items = akkord.submit("items", collector());
+        send("a");
+        pass(60);
+        Results.await(items.cancel("enough"));
+
+        assertThatThrownBy(items::await).isInstanceOf(GraphCancelledException.class);
+    }
+
+    static String paddedToken() {
+        return EffectToken.current().text() + " ".repeat(2_000);
+    }
+
+    @Workflow("test-tokens")
+    static List<String> tokens(List<String> before) {
+        List<String> all = new ArrayList<>(before);
+        all.add(inside(Task.call(FurtherRunsTest::paddedToken).effect()).strip());
+        return all.size() == 3 ? all : Session.current().continueAsNew(Task.call(FurtherRunsTest::tokens, all));
+    }
+
+    @Test
+    void eachRunHasTokensAndStoredResultsOfItsOwn() {
+        assertThat(akkord.compute("tokens", Task.call(FurtherRunsTest::tokens, List.<String>of())))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    static String decline() {
+        throw new IllegalStateException("declined");
+    }
+
+    @Workflow("test-open-step")
+    static String leaveStepOpen(boolean fails) {
+        Session.current().submit(slow("open", 600));
+        if (fails) {
+            Session.current().submit(Task.call(FurtherRunsTest::decline).effect());
+        }
+        try {
+            return Session.current().continueAsNew(slow("next run", 1));
+        } finally {
+            inside(slow("finally", 1));
+        }
+    }
+
+    @Test
+    void theNextRunWaitsForFinallyBlocksAndSubmittedSteps() {
+        akkord.compute("open", Task.call(FurtherRunsTest::leaveStepOpen, false));
+
+        assertThat(LEDGER).endsWith("next run").containsExactlyInAnyOrder("finally", "open", "next run");
+    }
+
+    @Test
+    void aSubmittedStepThatFailsEndsTheGraphInsteadOfTheRun() {
+        assertThatThrownBy(() -> akkord.compute("open", Task.call(FurtherRunsTest::leaveStepOpen, true)))
+                .isInstanceOf(TaskFailedException.class)
+                .hasMessageContaining("declined");
+        assertThat(LEDGER).doesNotContain("next run");
+    }
+
+    @Test
+    void aCancellationBetweenTwoRunsCancelsTheGraph() {
+        cluster.useWorkers(2);
+        GraphHandle<String> open = akkord.submit("open", Task.call(FurtherRunsTest::leaveStepOpen, false));
+        pass(60);
+        Results.await(open.cancel("enough"));
+
+        assertThatThrownBy(open::await).isInstanceOf(GraphCancelledException.class);
+        assertThat(LEDGER).doesNotContain("next run");
+    }
+
+    static String continues() {
+        return Session.current().continueAsNew(Task.call(String::strip, " next "));
+    }
+
+    @Test
+    void aNestedOrUnnamedWorkflowIsRefusedButANamedChildContinues() {
+        Task<String> continues = Task.call(FurtherRunsTest::continues).impure();
+
+        assertThatThrownBy(() -> akkord.compute(continues)).hasMessageContaining("only a named graph");
+        assertThatThrownBy(() -> workflow(() ->
+                                inside(Task.call(FurtherRunsTest::continues).impure()))
+                        .await())
+                .hasMessageContaining("submit it under a name of its own");
+        assertThat(akkord.compute(
+                        "parent",
+                        Task.call(() -> Session.current()
+                                        .compute(
+                                                "child",
+                                                Task.call(FurtherRunsTest::continues)
+                                                        .impure()))
+                                .impure()))
+                .isEqualTo("next");
+    }
+
+    @Test
+    void aWorkflowCannotLeaveItsSagaForANewRun() {
+        GraphHandle<String> saga = workflow(() -> Saga.run(steps -> {
+            steps.step(slow("book", 1), slow("cancel", 1));
+            return continues();
+        }));
+
+        assertThatThrownBy(saga::await).hasMessageContaining("inside of a saga");
+        assertThat(LEDGER).containsExactly("book", "cancel");
+    }
+
+    @Test
+    void aSignalStartsTheFirstRunReachesARunningOneAndStartsAnotherAfterTheEnd() {
+        akkord.signalWithStart("items", collector(), "item", "a");
+        akkord.signalWithStart("items", collector(), "item", "end", "message-1");
+        assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("a"));
+
+        akkord.signalWithStart("items", collector(), "item", "end", "message-1");
+        assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("a"));
+
+        akkord.signalWithStart("items", Task.call(FurtherRunsTest::collect, List.of("b")), "item", "c");
+        akkord.signalWithStart("items", collector(), "item", "end", "message-1");
+        restart(false);
+        send("d", "end");
+        assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("b", "c", "d"));
+    }
+
+    @Test
+    void aSignalDoesNotReplaceARunThatHasFailed() {
+        akkord.submit("items", Task.call(FurtherRunsTest::decline));
+        pass(60);
+
+        assertThatThrownBy(() -> akkord.signalWithStart("items", collector(), "item", "a"))
+                .isInstanceOf(GraphRejectedException.class)
+                .hasMessageContaining("retry the graph or delete it");
+    }
+
+    static final class Log {
+        String text = "";
+
+        int append(int chars) {
+            if (chars < 0) {
+                throw new IllegalArgumentException("a negative length");
+            }
+            text += "x".repeat(chars);
+            return text.length();
+        }
+
+        String read() {
+            return text;
+        }
+    }
+
+    @Test
+    void anEntityWithALargeStateKeepsFewCallsAndStillRepeatsEarlierAnswers() {
+        Entity<Log> log = akkord.entity("log", Log::new);
+        assertThat(log.callOnce("first", Log::append, 300_000)).isEqualTo(300_000);
+        assertThat(log.callOnce("large", Log::read)).hasSize(300_000);
+        assertThatThrownBy(() -> log.callOnce("wrong", Log::append, -1)).isInstanceOf(TaskFailedException.class);
+        IntStream.rangeClosed(1, 20)
+                .forEach(call -> assertThat(log.call(Log::append, 1)).isEqualTo(300_000 + call));
+        restart(false);
+
+        assertThat(statusOf(akkord.attach(log.id())).tasks()).isLessThan(50);
+        assertThat(log.callOnce("first", Log::append, 1)).isEqualTo(300_000);
+        assertThat(log.callOnce("large", Log::read)).hasSize(300_000);
+        assertThat(workflow(() -> Session.current().entity("log", Log::new).callOnce("large", Log::read))
+                        .await())
+                .hasSize(300_000);
+        assertThatThrownBy(() -> log.callOnce("wrong", Log::append, 1)).hasMessageContaining("a negative length");
+        assertThat(log.call(Log::append, 0)).isEqualTo(300_020);
+    }
+
+    @Test
+    void anEntityKeepsItsStateThroughARunInWhichAllCallsFail() {
+        Entity<Log> log = akkord.entity("log", Log::new);
+        log.call(Log::append, 7);
+        IntStream.range(0, 1_001).forEach(call -> assertThatThrownBy(() -> log.call(Log::append, -1))
+                .isInstanceOf(TaskFailedException.class));
+
+        assertThat(statusOf(akkord.attach(log.id())).attribute(GraphStatus.RUN)).contains(3L);
+        assertThat(log.call(Log::append, 1)).isEqualTo(8);
+    }
+
+    @Test
+    void aRepeatedCallWhoseAnswerWasDroppedFailsWithoutRunning() {
+        Entity<Log> log = akkord.entity("log", Log::new);
+        log.call(Log::append, 1_000_000);
+        IntStream.range(0, 22).forEach(call -> log.callOnce("read-" + call, Log::read));
+
+        assertThatThrownBy(() -> log.callOnce("read-0", Log::read))
+                .isInstanceOf(GraphNotFoundException.class)
+                .hasMessageContaining("keeps only its latest answers");
+    }
+}
