@@ -37,6 +37,11 @@ class ExhaustiveTest {
         Stream.of(ToWorker.class, ToSupervisor.class, ToPeer.class)
                 .forEach(protocol -> all.addAll(List.of(protocol.getPermittedSubclasses())));
 
+        // Simulated operations are no lambdas, so they have no candidates for a successor.
+        all.remove(ToSupervisor.Candidates.class);
+        // In the newest version, this report travels inside of another one.
+        all.remove(ToSupervisor.Diverged.class);
+
         assertThat(occurred).isEqualTo(all);
     }
 }

@@ -34,7 +34,7 @@ public final class RequestedRun {
         return new NextRun(
                 tasks.withProgram(tasks.program().ownedAs(state.graph().program())),
                 signals,
-                new ExposedValues(),
+                state.exposed().onlyAnswers(),
                 Map.of());
     }
 }

@@ -57,6 +57,7 @@ final class SnapshotTail {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             out.unsigned(truth.version).signed(truth.pausedMillis);
             truth.schedule.writeRestTo(out);
+            truth.calls().writeResetsTo(out);
             if (truth.inheritance.hasEarlierRuns()) {
                 truth.inheritance.writeTo(out);
             }
@@ -130,6 +131,7 @@ final class SnapshotTail {
             truth.version = in.unsignedInt();
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
+            truth.calls().readResetsFrom(in);
             if (!in.atEnd()) {
                 truth.inherit(Inheritance.readFrom(in));
             }
