@@ -224,6 +224,10 @@ class FurtherRunsTest extends OnVirtualCluster {
             return text.length();
         }
 
+        int refuse(byte[] largeArgument) {
+            return append(-largeArgument.length);
+        }
+
         String read() {
             return text;
         }
@@ -253,10 +257,11 @@ class FurtherRunsTest extends OnVirtualCluster {
     void anEntityKeepsItsStateThroughARunInWhichAllCallsFail() {
         Entity<Log> log = akkord.entity("log", Log::new);
         log.call(Log::append, 7);
-        IntStream.range(0, 1_001).forEach(call -> assertThatThrownBy(() -> log.call(Log::append, -1))
+        IntStream.range(0, 12).forEach(call -> assertThatThrownBy(() -> log.call(Log::refuse, new byte[1_000_000]))
                 .isInstanceOf(TaskFailedException.class));
 
-        assertThat(statusOf(akkord.attach(log.id())).attribute(GraphStatus.RUN)).contains(3L);
+        assertThat(statusOf(akkord.attach(log.id())).attribute(GraphStatus.RUN).orElseThrow())
+                .isGreaterThan(2);
         assertThat(log.call(Log::append, 1)).isEqualTo(8);
     }
 

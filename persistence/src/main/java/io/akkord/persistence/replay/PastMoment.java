@@ -62,7 +62,10 @@ public sealed interface PastMoment {
     }
 
     private static boolean isOpening(Object event) {
-        return event instanceof GraphEvent.ResultsCarried || event instanceof GraphEvent.GraphRestated;
+        return event instanceof GraphEvent.RunBegan
+                || event instanceof GraphEvent.RunInherited
+                || event instanceof GraphEvent.ResultsCarried
+                || event instanceof GraphEvent.GraphRestated;
     }
 
     /** After the last event. */

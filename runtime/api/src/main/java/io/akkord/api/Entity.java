@@ -21,6 +21,10 @@ import java.util.List;
  * and the caller receives a {@link TaskFailedException}. The object must be serializable in the same way as a task
  * result. This class is thread-safe.
  *
+ * <p>From cluster version 4 on, an entity keeps only its latest states and remembers only the keys of its last 4,000
+ * calls, so {@code callOnce} runs again with an older key. If the answer to a remembered call was too large to keep, a
+ * repetition throws a {@link GraphNotFoundException} and does not run.
+ *
  * @param <S> the type of the object
  * @see Session#entity
  */

@@ -9,7 +9,8 @@ import java.util.List;
  *
  * <p>The graph contains no user code, so every program submits an identical graph. A request is a list of the
  * idempotency key, the constructor, the method and the argument. A state is a list that contains the object, or an
- * empty list if there is no object.
+ * empty list if there is no object. The supervisor relies on the form of these tasks when it continues an entity as a
+ * new run.
  */
 public final class EntityGraph {
 

@@ -86,13 +86,13 @@ public final class ExposedValues {
     }
 
     /** Returns a table that has only the answers to updates, which a repeated update must still get. */
-public ExposedValues onlyAnswers() {
-ExposedValues kept = new ExposedValues();
-answers.forEach(kept::put);
-return kept;
-}
+    public ExposedValues onlyAnswers() {
+        ExposedValues kept = new ExposedValues();
+        answers.forEach(kept::put);
+        return kept;
+    }
 
-public void writeTo(PackedWriter out) {
+    public void writeTo(PackedWriter out) {
         out.unsigned(values.size() + answers.size());
         List.of(values, answers)
                 .forEach(table -> table.forEach((name, value) -> out.text(name).bytes(value)));

@@ -4,6 +4,7 @@ import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.RunEnd;
 import io.akkord.execution.inline.ClusterListener;
 import io.akkord.execution.inline.InlineCluster;
 import io.akkord.execution.loop.Fiber;
@@ -130,7 +131,9 @@ final class PointCounter implements ClusterListener {
                             ? " returns"
                             : failure instanceof RescheduleException
                                     ? " finds nothing to do"
-                                    : " throws " + Wording.failure(failure)));
+                                    : failure instanceof RunEnd
+                                            ? " continues as a new run"
+                                            : " throws " + Wording.failure(failure)));
             reach(new Point(
                     "after " + task.name + " had run, before that was recorded",
                     attempt.worker().name(),
@@ -190,7 +193,7 @@ final class PointCounter implements ClusterListener {
         promises.committed(commit);
         for (GraphEvent event : commit.events()) {
             Wording.news(event).ifPresent(news -> story.add("graph " + commit.graph() + " " + news));
-            if (event instanceof GraphEvent.GraphCompleted) {
+            if (event instanceof GraphEvent.GraphCompleted || event instanceof GraphEvent.RunBegan) {
                 callsRecorded.keySet().removeIf(task -> task.graph()
                         .equals(commit.graph().value()));
             } else if (event instanceof GraphEvent.TasksCalled called) {

@@ -4,6 +4,7 @@ import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.explain.OperationNames;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.RunEnd;
 import io.akkord.execution.call.Unwinding;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
@@ -36,7 +37,7 @@ public record TracedBody(TaskBody body, TaskRow task, String context, String ope
             } catch (Throwable thrown) {
                 if (thrown instanceof Unwinding || thrown instanceof RescheduleException || task.isGone()) {
                     span.interrupted();
-                } else {
+                } else if (!(thrown instanceof RunEnd)) {
                     span.failed(thrown);
                 }
                 throw thrown;

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.runs;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.GraphSegment;

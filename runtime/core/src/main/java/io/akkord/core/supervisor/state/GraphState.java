@@ -35,7 +35,7 @@ public final class GraphState {
      *     recorded was tried before, so that this is met by decisions only.
      */
     public void apply(GraphEvent event) {
-        if (event instanceof GraphEvent.RunBegan) {
+        if (event instanceof GraphEvent.RunBegan && truth.eventNumber > 0) {
             truth = new GraphTruth();
             appliers = new EventAppliers(truth);
         }
