@@ -14,8 +14,10 @@ import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -55,14 +57,18 @@ record GraphAnalysis<S extends EventSink>(GraphId graph, Supplier<S> analysis, F
     }
 
     private Optional<Damage> analyse(GraphJournal journal, String id, Terminal terminal) {
-        S sink = analysis.get();
+        AtomicReference<S> sink = new AtomicReference<>(analysis.get());
         AtomicBoolean isThere = new AtomicBoolean();
         Optional<Damage> damage = journal.forEach(id, GraphEventSchema.INSTANCE, stored -> {
             isThere.set(!(stored.event() instanceof GraphEvent.GraphPruned));
-            sink.accept(stored.number(), stored.wallMillis(), stored.event());
+            if (stored.event() instanceof GraphEvent.RunBegan) {
+                // A crash may have left the events of the previous run.
+                sink.set(analysis.get());
+            }
+            Objects.requireNonNull(sink.get()).accept(stored.number(), stored.wallMillis(), stored.event());
         });
         if (isThere.get()) {
-            terminal.data(view.apply(sink));
+            terminal.data(view.apply(Objects.requireNonNull(sink.get())));
         } else if (damage.isEmpty()) {
             throw new GraphNotFoundException("the journal has no events of graph " + graph
                     + ": it was deleted, or never submitted; \"akkord journal list\" shows the graphs");
