@@ -10,6 +10,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +90,8 @@ class LongLifeSweepsTest {
                     GraphHandle<?> graph = akkord.attach(archive.id());
                     if (!Outcomes.isCancelled(graph)) {
                         assertThat(archive.call(Archive::add, "rice")).startsWith("rice6");
+                        // An outage postpones the next run until a further call has ended.
+                        akkord.advance(Duration.ofSeconds(1));
                         assertThat(Results.await(graph.status()).attribute(GraphStatus.RUN))
                                 .isPresent();
                     }
