@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.await.Inheritance;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -57,6 +58,9 @@ final class SnapshotTail {
             out.unsigned(truth.version).signed(truth.pausedMillis);
             truth.schedule.writeRestTo(out);
             truth.calls().writeResetsTo(out);
+            if (truth.inheritance.hasEarlierRuns()) {
+                truth.inheritance.writeTo(out);
+            }
         }
     }
 
@@ -128,6 +132,9 @@ final class SnapshotTail {
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
             truth.calls().readResetsFrom(in);
+            if (!in.atEnd()) {
+                truth.inherit(Inheritance.readFrom(in));
+            }
         } else {
             truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);
         }
