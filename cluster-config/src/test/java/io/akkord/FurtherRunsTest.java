@@ -17,6 +17,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.Workflow;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -201,6 +202,18 @@ class FurtherRunsTest extends OnVirtualCluster {
         restart(false);
         send("d", "end");
         assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("b", "c", "d"));
+    }
+
+    @Test
+    void aSignalThatComesAfterTheLastWaitOfARunReachesTheNextOne() {
+        akkord.signalWithStart("items", collector().delayedBy(Duration.ofMinutes(5)), "item", "end");
+        pass(60);
+        akkord.signalWithStart("items", collector(), "item", "late");
+        pass(600);
+
+        akkord.signalWithStart("items", collector(), "item", "end");
+
+        assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("late"));
     }
 
     @Test

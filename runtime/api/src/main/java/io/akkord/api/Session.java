@@ -385,7 +385,7 @@ public interface Session extends AutoCloseable {
     /**
      * Sends a signal to a named workflow, and starts the workflow if the name is free or its last run has completed or was
      * cancelled. A running workflow receives the signal whatever task it was started with. A new run replaces the history and
-     * the result of the previous one, and does not get the signals that the previous one left unread.
+     * the result of the previous one, and first gets the signals of this name that a completed one has left unread.
      *
      * <pre>{@code
      * akkord.signalWithStart("cart-7", Task.awaiting("item", String.class), "item", "tea");
@@ -659,12 +659,12 @@ public interface Session extends AutoCloseable {
      * long time should call this method every few hundred steps.
      *
      * <pre>{@code
-     * static long count(long total) {
+     * public @Workflow("count") static long count(long total) {
      *   Session session = Session.current();
      *   for (int round = 0; round < 500; round++) {
      *     total += session.compute(Task.awaiting("amount", Long.class));
      *   }
-     *   return session.continueAsNew(Task.call(Example::count, total).impure());
+     *   return session.continueAsNew(Task.call(Example::count, total));
      * }
      * }</pre>
      *

@@ -1,13 +1,7 @@
 package io.akkord.execution.worker;
 
-import io.akkord.execution.task.CallFailures;
-import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
-import io.akkord.api.GraphCancelledException;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.RetryPolicy;
-import io.akkord.api.TaskCancelledException;
-import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.PartColumn;
@@ -24,7 +18,7 @@ import io.akkord.execution.call.WorkflowThreads;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.log.LoggedTry;
 import io.akkord.execution.result.ResultSnapshot;
-import io.akkord.execution.task.Failures;
+import io.akkord.execution.task.CallFailures;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;

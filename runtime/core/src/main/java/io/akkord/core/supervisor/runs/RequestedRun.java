@@ -29,6 +29,10 @@ public final class RequestedRun {
     public static NextRun next(GraphView state, GraphCommand.SignalWithStart request) {
         GraphSegment tasks = SegmentCodec.decode(request.tasks());
         WaitTable signals = NextRun.remembering(state.waits());
+        if (state.outcome() == GraphStatus.State.COMPLETED) {
+            // Such a signal has come just after the run's last wait, and its sender relies on some run to get it.
+            state.waits().passOnUnread(request.name(), signals);
+        }
         signals.receive(request.id(), request.name(), Given.of(request.value()), request.types());
         return new NextRun(
                 tasks.withProgram(tasks.program().ownedAs(state.graph().program())),
