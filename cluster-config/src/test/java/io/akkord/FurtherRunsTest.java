@@ -279,6 +279,18 @@ class FurtherRunsTest extends OnVirtualCluster {
     }
 
     @Test
+    void anEntityRemembersTheKeysOfItsCallersThroughThousandsOfCalls() {
+        Entity<Log> log = akkord.entity("log", Log::new);
+        log.callOnce("first", Log::append, 1);
+        IntStream.range(0, 4_600).forEach(call -> log.call(Log::append, 0));
+        restart(false);
+
+        assertThatThrownBy(() -> log.callOnce("first", Log::append, 1))
+                .hasMessageContaining("the call was not run again");
+        assertThat(log.call(Log::append, 0)).isEqualTo(1);
+    }
+
+    @Test
     void aRepeatedCallWhoseAnswerWasDroppedFailsWithoutRunning() {
         Entity<Log> log = akkord.entity("log", Log::new);
         log.call(Log::append, 1_000_000);

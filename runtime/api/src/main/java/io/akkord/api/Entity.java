@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.RuntimeSession;
 import java.util.List;
 
 /**
@@ -21,9 +22,9 @@ import java.util.List;
  * and the caller receives a {@link TaskFailedException}. The object must be serializable in the same way as a task
  * result. This class is thread-safe.
  *
- * <p>From cluster version 4 on, an entity keeps only its latest states and remembers only the keys of its last 4,000
- * calls, so {@code callOnce} runs again with an older key. If the answer to a remembered call was too large to keep, a
- * repetition throws a {@link GraphNotFoundException} and does not run.
+ * <p>From cluster version 4 on, an entity keeps only its latest states and the answers to its last 4,000 calls. It remembers
+ * all keys of {@code callOnce}, so the repetition of a call whose answer is gone does not run, but throws a
+ * {@link GraphNotFoundException}.
  *
  * @param <S> the type of the object
  * @see Session#entity
@@ -58,7 +59,7 @@ public final class Entity<S> {
      * @throws TaskFailedException if the method throws, in which case the state is unchanged
      */
     public <R> R call(Operation1<S, R> method) {
-        return callOnce(session.randomUUID().toString(), method);
+        return callOnce(newKey(), method);
     }
 
     /**
@@ -73,7 +74,7 @@ public final class Entity<S> {
      * @throws IllegalArgumentException if the argument is null
      */
     public <A, R> R call(Operation2<S, A, R> method, A argument) {
-        return callOnce(session.randomUUID().toString(), method, argument);
+        return callOnce(newKey(), method, argument);
     }
 
     /**
@@ -113,6 +114,13 @@ public final class Entity<S> {
                         Portable.of(constructor),
                         Portable.of(method),
                         Task.literal(argument).literalValue().orElseThrow()));
+    }
+
+    /** A task of an earlier release has recorded its keys without the mark, and its replay must repeat them. */
+    private String newKey() {
+        boolean mayMark =
+                !CurrentSession.isBound() || RuntimeSession.of(session).hasReplayableCollections();
+        return (mayMark ? EntityGraph.GENERATED : "") + session.randomUUID();
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the method says what it returns

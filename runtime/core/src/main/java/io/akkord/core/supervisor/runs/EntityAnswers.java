@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.runs;
 
+import io.akkord.api.EntityGraph;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.supervisor.state.GraphView;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Chooses the calls that the next run of an entity remembers, and those among them whose answers it keeps. */
 final class EntityAnswers {
@@ -28,7 +30,11 @@ final class EntityAnswers {
     private record Answer(long call, int task, KeptAnswer known, boolean isStored) {
 
         Answer forgotten() {
-            return new Answer(call, NO_TASK, KeptAnswer.FORGOTTEN, false);
+            return new Answer(call, NO_TASK, KeptAnswer.FORGOTTEN.repeatable(known.isRepeatable()), false);
+        }
+
+        Answer repeatable(boolean repeatable) {
+            return new Answer(call, task, known.repeatable(repeatable), isStored);
         }
     }
 
@@ -45,10 +51,20 @@ final class EntityAnswers {
                         all.add(new Answer(call, NO_TASK, kept, kept.value().stored() != 0)));
         IntStream.range(0, state.tasks().count()).filter(state.graph()::hasKey).forEach(task -> KeptAnswer.callOf(
                         state.graph().key(task))
-                .ifPresent(call -> all.add(answerOf(call, task))));
+                .ifPresent(call -> all.add(answerOf(call, task)
+                        .repeatable(EntityGraph.isRepeatable(state.graph().key(task))))));
         int first = Math.max(0, all.size() - NextRun.REMEMBERED_SIGNALS);
-        this.dropped = all.subList(0, first).stream().map(Answer::call).collect(Collectors.toSet());
-        this.remembered = withinLimits(all.subList(first, all.size()));
+        List<Answer> old = all.subList(0, first);
+        this.dropped = old.stream()
+                .filter(answer -> !answer.known().isRepeatable())
+                .map(Answer::call)
+                .collect(Collectors.toSet());
+        this.remembered = Stream.concat(
+                        old.stream()
+                                .filter(answer -> answer.known().isRepeatable())
+                                .map(Answer::forgotten),
+                        withinLimits(all.subList(first, all.size())).stream())
+                .toList();
     }
 
     private Answer answerOf(long call, int task) {
@@ -104,8 +120,9 @@ final class EntityAnswers {
                     answer.task() == NO_TASK
                             ? answer.known()
                             : KeptAnswer.of(
-                                    results.getOrDefault(answer.task(), Given.NOTHING),
-                                    answer.known().size()));
+                                            results.getOrDefault(answer.task(), Given.NOTHING),
+                                            answer.known().size())
+                                    .repeatable(answer.known().isRepeatable()));
         }
         return kept;
     }
