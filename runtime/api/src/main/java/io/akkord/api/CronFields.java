@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A cron expression as the values that each field allows, a bit each. It knows no zones. */
 final class CronFields {
@@ -73,7 +74,19 @@ final class CronFields {
     /** As in cron: where both days and weekdays are named, either is enough. */
     private final boolean eitherDay;
 
-    CronFields(String text) {
+    /** A supervisor asks its schedule for the next time in every decision, so the last expression is kept. */
+    private static volatile @Nullable CronFields last;
+
+    static CronFields of(String text) {
+        CronFields known = last;
+        if (known == null || !known.text.equals(text)) {
+            known = new CronFields(text);
+            last = known;
+        }
+        return known;
+    }
+
+    private CronFields(String text) {
         this.text = text;
         List<String> fields =
                 new ArrayList<>(List.of(SHORT.getOrDefault(text.strip().toLowerCase(Locale.ROOT), text.strip())

@@ -74,7 +74,7 @@ public record Schedule(String cron, ZoneId zone, @Added Optional<Overlap> overla
      *     out of range
      */
     public Schedule {
-        new CronFields(cron).first(LocalDate.EPOCH.atStartOfDay());
+        CronFields.of(cron).first(LocalDate.EPOCH.atStartOfDay());
         overlap = Objects.requireNonNullElse(overlap, Optional.<Overlap>empty()).filter(each -> each != Overlap.ALLOW);
         catchUp = Objects.requireNonNullElse(catchUp, Optional.empty());
         catchUp.ifPresent(Schedule::requireWindow);
@@ -178,7 +178,7 @@ public record Schedule(String cron, ZoneId zone, @Added Optional<Overlap> overla
      * @param after the exclusive lower bound; pass the previous result to enumerate the scheduled times
      */
     public Instant next(Instant after) {
-        CronFields fields = new CronFields(cron);
+        CronFields fields = CronFields.of(cron);
         ZoneRules rules = zone.getRules();
         Instant from = after.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         while (true) {

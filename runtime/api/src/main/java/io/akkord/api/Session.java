@@ -39,7 +39,7 @@ public interface Session extends AutoCloseable {
      * waits, and submitted tasks continue after it returns.
      *
      * <pre>{@code
-     * public @Workflow("order") static String order(String item) {
+     * static @Workflow("order") String order(String item) {
      *   boolean approved = Session.current().compute(Task.awaiting("approved", Boolean.class));
      *   return item + (approved ? " approved" : " rejected");
      * }
@@ -659,7 +659,7 @@ public interface Session extends AutoCloseable {
      * long time should call this method every few hundred steps.
      *
      * <pre>{@code
-     * public @Workflow("count") static long count(long total) {
+     * static @Workflow("count") long count(long total) {
      *   Session session = Session.current();
      *   for (int round = 0; round < 500; round++) {
      *     total += session.compute(Task.awaiting("amount", Long.class));

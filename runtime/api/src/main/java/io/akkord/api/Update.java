@@ -10,7 +10,7 @@ import java.util.Optional;
  * in order, and also to a workflow that is not waiting for it yet.
  *
  * <pre>{@code
- * public @Workflow("counter") static void counter() {
+ * static @Workflow("counter") void counter() {
  *   for (int total = 0; total < 100; ) {
  *     Update<Integer> add = Session.current().compute(Update.awaiting("add", Integer.class));
  *     if (add.request() < 0) {

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * Declares a workflow method and gives it a stable name. Start it like any task, with a reference to the method.
  *
  * <pre>{@code
- * public @Workflow("order") static String order(String item) {
+ * static @Workflow("order") String order(String item) {
  *   boolean approved = Session.current().compute(Task.awaiting("approved", Boolean.class));
  *   return item + (approved ? " approved" : " rejected");
  * }

@@ -29,7 +29,7 @@ class MutantsTest {
             new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
             new Kill("old-epoch-at-supervisor", 1052, Invariant.GRAPH_ENDS),
             new Kill("old-incarnation-at-peer", 52, Invariant.GRAPH_ENDS),
-            new Kill("unordered-frames", 14, Invariant.EXPOSED_IS_LATEST),
+            new Kill("unordered-frames", 28, Invariant.EXPOSED_IS_LATEST),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
             new Kill("unwritten-death", 9, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("silent-parting", 273, Invariant.GRAPH_ENDS),

@@ -17,6 +17,7 @@ import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.FaultKind;
+import io.akkord.simulation.scenario.Network;
 import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.store.SimCheckpoints;
 import io.akkord.simulation.workflow.NamedGraphs;

@@ -1,9 +1,8 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.scenario;
 
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.VirtualTime;
-import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.scenario.Plan.Weather;
 
 /** Carries messages: at once after the latency, or late, out of order, twice, or never. */
@@ -37,7 +36,7 @@ public final class Network {
     private boolean calm;
     private long carried;
 
-    Network(VirtualTime time, SimRandom dice, Plan plan, Fate fate) {
+    public Network(VirtualTime time, SimRandom dice, Plan plan, Fate fate) {
         this.time = time;
         this.dice = dice;
         this.weather = plan.weather();
@@ -47,7 +46,7 @@ public final class Network {
     }
 
     /** From now on nothing is lost. */
-    void calmDown() {
+    public void calmDown() {
         calm = true;
     }
 
@@ -57,7 +56,7 @@ public final class Network {
     }
 
     /** Delivers to a process; a frozen one gets it when it thaws, a dead one never. */
-    void carry(SimProcess to, Runnable delivery) {
+    public void carry(SimProcess to, Runnable delivery) {
         Outcome outcome = fate.of(carried++);
         if (exact) {
             time.after(latency, () -> to.happen(delivery));
@@ -78,7 +77,7 @@ public final class Network {
     }
 
     /** Whether a transfer is lost. */
-    boolean losesTransfer() {
+    public boolean losesTransfer() {
         return !calm && dice.chance(weather.loss());
     }
 }
