@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Saga;
 import io.akkord.api.Session;
 import io.akkord.api.Step;
 import io.akkord.api.Task;
@@ -107,6 +108,33 @@ class DeclaredWorkflowsTest extends OnVirtualCluster {
 
         assertThat(stateOf(workflow)).isEqualTo(GraphStatus.State.CANCELLED);
         assertThat(LEDGER).containsExactly("clean up");
+    }
+
+    @Workflow("test-broken")
+    static String brokenBehindItsWait() {
+        return Saga.run(saga -> {
+            saga.step(
+                    Task.run(DeclaredWorkflowsTest::note, "reserve"), Task.run(DeclaredWorkflowsTest::note, "release"));
+            approval();
+            if (isDeployed) {
+                throw new NoClassDefFoundError("example/Prices");
+            }
+            return "shipped";
+        });
+    }
+
+    @Test
+    void aWorkflowThatWakesUnderAReleaseWithAMissingClassUndoesNothingAndWaits() {
+        GraphHandle<String> order = akkord.submit("order", Task.call(DeclaredWorkflowsTest::brokenBehindItsWait));
+        deploy();
+        akkord.signal("order", "approved", true);
+        pass(60);
+        assertThat(messageOf(order)).contains("example/Prices");
+
+        rollBack();
+
+        assertThat(order.await()).isEqualTo("shipped");
+        assertThat(LEDGER).containsExactly("reserve");
     }
 
     @Workflow("test-parent")

@@ -66,6 +66,8 @@ public final class Saga {
      * {@linkplain #start started}, keeps all steps, and returns the body's result. If the body throws, one of those steps
      * fails, or the workflow is cancelled first, it undoes the steps and then throws that exception.
      *
+     * <p>A {@link LinkageError} in a {@link Workflow} undoes nothing, because that workflow waits for corrected code.
+     *
      * <p>A saga within another one is independent of it. To add steps to an enclosing saga, pass that saga as an argument.
      *
      * @throws IllegalStateException if the calling thread is not running a task
@@ -78,7 +80,9 @@ public final class Saga {
             saga.commit();
             return result;
         } catch (Throwable thrown) {
-            saga.undoAll().forEach(thrown::addSuppressed);
+            if (!saga.session.waitsForCodeAfter(thrown)) {
+                saga.undoAll().forEach(thrown::addSuppressed);
+            }
             throw thrown;
         } finally {
             saga.hasEnded = true;

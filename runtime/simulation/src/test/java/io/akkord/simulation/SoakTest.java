@@ -55,6 +55,8 @@ class SoakTest {
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
                         // A journal that loses its end breaks most invariants by design; LostEndTest covers it.
                         .filter(type -> type != GraphEvent.EventsLost.class)
+                        // No simulated operator resets a workflow; WorkflowSweepsTest covers it.
+                        .filter(type -> type != GraphEvent.WorkflowReset.class)
                         // No simulated graph has further runs; LongLifeSweepsTest covers them.
                         .filter(type -> type != GraphEvent.RunBegan.class && type != GraphEvent.RunInherited.class)
                         // No simulated schedule has an old cluster or a clock that was ahead; see ScheduleRunsTest.

@@ -3,17 +3,21 @@ package io.akkord.samples.sweeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
+import io.akkord.api.Disturbance;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.Update;
+import io.akkord.api.Workflow;
 import io.akkord.samples.waiting.Approval;
 import io.akkord.samples.waiting.TicketDesk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +195,46 @@ class WorkflowSweepsTest {
                         "file " + Services.receipt("charge").length()));
 
         KnownFaults.assertExactlyFoundBy("stored reply", sweep.withMaxRuns(130));
+    }
+
+    @Test
+    void aResetRepeatsItsStepsOnceAndAnUpdateIsAnsweredOnce() {
+        var sweep = Sweep.of(
+                Shop::new,
+                (akkord, shop) -> {
+                    GraphHandle<Integer> order = akkord.submit("order", Task.call(shop::order));
+                    assertThat(Results.await(akkord.update("order", "amend", 7, Integer.class, "first")))
+                            .isEqualTo(14);
+                    akkord.advance(Duration.ofMinutes(2));
+                    if (shop.services.actions().equals(List.of("reserve", "charge"))) {
+                        Results.await(order.reset("amend", "the operator"));
+                    }
+                    akkord.advance(Duration.ofMinutes(2));
+                    Outcomes.signalUnlessEnded(akkord, order, "packed");
+                },
+                (akkord, shop) -> {
+                    GraphHandle<Integer> order = akkord.attach("order", Integer.class);
+                    shop.services.assertHistoryOf(order, "reserve", "charge", "charge");
+                    Outcomes.assertResultUnlessCancelled(order, 7);
+                });
+
+        KnownFaults.assertExactlyFoundBy(
+                "reset", sweep.without(Disturbance.SECOND_RUN).withMaxRuns(40));
+    }
+
+    static final class Shop {
+        final Services services = new Services();
+
+        @Workflow("amendable-order")
+        int order() {
+            Session session = Session.current();
+            session.compute(services.step("reserve"));
+            Update<Integer> amendment = session.compute(Update.awaiting("amend", Integer.class));
+            amendment.answer(2 * amendment.request());
+            session.compute(services.step("charge"));
+            session.compute(Task.awaiting("packed", Boolean.class));
+            return amendment.request();
+        }
     }
 
     @Test

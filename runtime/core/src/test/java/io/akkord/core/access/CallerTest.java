@@ -83,6 +83,7 @@ class CallerTest {
                         Action.CANCEL,
                         Action.CANCEL_TASK,
                         Action.RETRY_TASK,
+                        Action.RESET,
                         Action.PAUSE,
                         Action.RESUME,
                         Action.ACCEPT_CODE,

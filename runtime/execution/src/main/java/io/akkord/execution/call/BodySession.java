@@ -305,6 +305,11 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
+    public boolean waitsForCodeAfter(Throwable thrown) {
+        return own.isDeclared() && thrown instanceof LinkageError;
+    }
+
+    @Override
     public void endSaga() {
         openSagas--;
     }

@@ -136,6 +136,11 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     @Override
+    public boolean isDeclared() {
+        return isDeclared;
+    }
+
+    @Override
     public boolean isEffect() {
         return row.options().effect();
     }

@@ -35,6 +35,11 @@ public interface OwnGraph {
     /** Returns if a replay may go on although it departs from the earlier tries. */
     void check(ToSupervisor.Diverged report, Deviation how);
 
+    /** Whether the body is a declared workflow. */
+    default boolean isDeclared() {
+        return false;
+    }
+
     /** Whether the body is an effect, whose own actions may be repeated with it. */
     default boolean isEffect() {
         return false;

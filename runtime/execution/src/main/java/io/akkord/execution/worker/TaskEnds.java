@@ -61,6 +61,8 @@ public final class TaskEnds {
         if (error instanceof MissingProgramException && run.execution().endedWithoutBody()) {
             core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
             missingCode.add(run.row().graphId());
+        } else if (error instanceof LinkageError && isWorkflow(run.row())) {
+            core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_CODE, ""), false);
         } else if (error instanceof UnkeptResultException unkept) {
             core.failed(run.row(), unkept.failure(worker.codec(run.row().graphId())), false);
         } else if (run.execution().isPastDeadline()) {
@@ -72,6 +74,12 @@ public final class TaskEnds {
                     || UndecodableException.dependsOnCode(thrown));
             fail(run.row(), failureOf(run, thrown), retriable && isCovered(run, thrown.getClass()));
         }
+    }
+
+    private boolean isWorkflow(TaskRow row) {
+        return worker.bodies(row.graphId())
+                .filter(bodies -> bodies.spec(row.operation()).isWorkflow())
+                .isPresent();
     }
 
     private void fail(TaskRow row, Failure failure, boolean retriable) {

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.workers;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -43,7 +44,9 @@ final class UnusableCode {
         if (session == null
                 || !(isUndecodable
                         || lacksProgram
-                        || (failure.note(Failure.Note.MISSING_CODE).isPresent() && mayFindCode(session, row)))) {
+                        || (failure.note(Failure.Note.MISSING_CODE).isPresent()
+                                && (mayFindCode(session, row)
+                                        || state.calls().lastBy(report.task()) != CallTable.NONE)))) {
             return false;
         }
         String cause = session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
