@@ -1,6 +1,11 @@
 package io.akkord.execution.allow;
 
+import io.akkord.api.EffectToken;
 import io.akkord.api.EntityGraph;
+import io.akkord.api.GraphId;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Schedule;
+import io.akkord.api.Update;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.Modifier;
@@ -8,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a node may run, from the setting {@code akkord.allow}. A name is judged before its class is loaded, and a class
@@ -34,6 +41,17 @@ public final class AllowList {
 
     private static final AllowList EVERYTHING = new AllowList(List.of(), true);
     private static final int SYNTHETIC = 0x1000;
+
+    /** The plain values that the API itself puts into the arguments and results of a program's tasks. */
+    private static final Set<String> API_VALUES = Stream.of(
+                    EffectToken.class,
+                    GraphId.class,
+                    RetryPolicy.class,
+                    Schedule.class,
+                    Schedule.Overlap.class,
+                    Update.class)
+            .map(Class::getName)
+            .collect(Collectors.toUnmodifiableSet());
 
     /** What a library is of no use without. */
     private static final Map<String, List<String>> BUILT_ON = Map.of(
@@ -103,7 +121,7 @@ public final class AllowList {
 
     /** Whether objects of the class may be made from bytes, and called if they are operations. */
     public boolean permitsValue(String className) {
-        return everything || hasClass(className) || hasPackage(className);
+        return everything || hasClass(className) || hasPackage(className) || API_VALUES.contains(className);
     }
 
     /** As {@link #permitsValue}, but throws {@link NotAllowedException} with the entry to add. */

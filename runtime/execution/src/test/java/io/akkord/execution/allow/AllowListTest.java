@@ -3,7 +3,11 @@ package io.akkord.execution.allow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphId;
+import io.akkord.api.Schedule;
 import io.akkord.api.SettingsException;
+import io.akkord.api.Update;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,15 @@ class AllowListTest {
 
     private static boolean permits(AllowList list, Class<?> owner, String method, int modifiers) {
         return list.permitsMethod(owner, method, "()V", modifiers);
+    }
+
+    @Test
+    void updatesAndTokensTravelWithoutAnEntryButTheirMethodsAreNoOperations() {
+        AllowList list = AllowList.of(List.of("example.*"));
+
+        assertThat(List.of(Update.class, EffectToken.class, GraphId.class, Schedule.class, Schedule.Overlap.class))
+                .allMatch(type -> list.permitsValue(type.getName()));
+        assertThat(permits(list, EffectToken.class, "bind", Modifier.PUBLIC)).isFalse();
     }
 
     @Test
