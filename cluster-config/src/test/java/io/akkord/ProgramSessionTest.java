@@ -13,13 +13,18 @@ import io.akkord.api.Operation0;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import io.akkord.cluster.node.OwningSession;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -126,6 +131,30 @@ class ProgramSessionTest extends OnOneSlot {
                 .hasMessageContaining("from another thread");
         assertThatThrownBy(() -> replayed(node.akkord(), ProgramSessionTest::signallingFromAnotherThread))
                 .hasMessageContaining("only on the thread of its task");
+        assertThat(LEDGER).isEmpty();
+    }
+
+    record Charge(String item) implements Callable<String> {
+        @Override
+        public String call() {
+            return program.compute(step(item));
+        }
+    }
+
+    @Workflow("test-own-pool")
+    static String inOwnPool() throws InterruptedException, ExecutionException {
+        ExecutorService pool = Executors.newSingleThreadExecutor();
+        try {
+            return pool.submit(new Charge("a")).get();
+        } finally {
+            pool.shutdown();
+        }
+    }
+
+    @Test
+    void aCallFromAThreadThatADeclaredWorkflowHasStartedIsRefusedWhateverCodeMakesIt() {
+        assertThatThrownBy(() -> replayed(node.akkord(), ProgramSessionTest::inOwnPool))
+                .hasMessageContaining("from another thread");
         assertThat(LEDGER).isEmpty();
     }
 

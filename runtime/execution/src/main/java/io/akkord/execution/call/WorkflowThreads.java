@@ -7,17 +7,20 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that a thread uses a session on behalf of a workflow method, as the threads of a parallel stream do. Such a call cannot be
  * recorded. A pool does not say whose work it runs, so the stacks are compared: the thread either runs a lambda of a method that is on the
- * workflow's stack, or both are inside a parallel stream and run code of the same class. Safe for use by several threads.
+ * workflow's stack, or both are inside a parallel stream and run code of the same class. A thread also
+ * counts as long as the declared workflow runs that has started it. Safe for use by several threads.
  */
 public final class WorkflowThreads {
 
@@ -33,26 +36,37 @@ public final class WorkflowThreads {
     /** The distinct stacks of the workflow methods that wait, with their numbers. */
     private static final Map<Set<Method>, Integer> WAITING = new ConcurrentHashMap<>();
 
+    /** Holds the thread of a declared workflow until its attempt ends. The threads that it starts inherit the reference. */
+    private static final ThreadLocal<@Nullable AtomicReference<@Nullable Thread>> STARTER =
+            new InheritableThreadLocal<>();
+
     private WorkflowThreads() {}
 
     /** This thread begins to run a task that may be a workflow method. */
-    public static void begin() {
+    public static void begin(boolean isDeclared) {
         RUNNING.add(Thread.currentThread());
+        if (isDeclared) {
+            STARTER.set(new AtomicReference<>(Thread.currentThread()));
+        }
     }
 
     public static void end() {
         RUNNING.remove(Thread.currentThread());
+        AtomicReference<@Nullable Thread> starter = STARTER.get();
+        if (starter != null) {
+            starter.compareAndSet(Thread.currentThread(), null);
+        }
     }
 
     /** Runs the wait of a workflow method. */
     static <T> T waiting(Supplier<T> wait) {
         Set<Method> stack = ownStack();
         WAITING.merge(stack, 1, Integer::sum);
-        end();
+        RUNNING.remove(Thread.currentThread());
         try {
             return wait.get();
         } finally {
-            begin();
+            RUNNING.add(Thread.currentThread());
             WAITING.compute(stack, (same, count) -> count == null || count == 1 ? null : count - 1);
         }
     }
@@ -61,6 +75,9 @@ public final class WorkflowThreads {
     public static boolean isHelper() {
         if ((RUNNING.isEmpty() && WAITING.isEmpty()) || CurrentSession.isBound()) {
             return false;
+        }
+        if (isStartedByWorkflow()) {
+            return true;
         }
         Set<Method> own = ownStack();
         Set<Method> origins = own.stream()
@@ -75,6 +92,16 @@ public final class WorkflowThreads {
         return (isParallel || !origins.isEmpty())
                 && (RUNNING.stream().map(WorkflowThreads::stackOf).anyMatch(isServed)
                         || WAITING.keySet().stream().anyMatch(isServed));
+    }
+
+    /** A fork-join pool and the threads of the runtime serve the whole program, whoever has happened to start them. */
+    private static boolean isStartedByWorkflow() {
+        AtomicReference<@Nullable Thread> starter = STARTER.get();
+        Thread thread = starter == null ? null : starter.get();
+        return thread != null
+                && !thread.equals(Thread.currentThread())
+                && !ForkJoinTask.inForkJoinPool()
+                && !Thread.currentThread().getName().startsWith("akkord");
     }
 
     private static boolean sharesClass(Set<Method> one, Set<Method> other) {

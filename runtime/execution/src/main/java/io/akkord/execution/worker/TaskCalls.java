@@ -114,7 +114,9 @@ final class TaskCalls {
         boolean isReplay = (present != null && task.isImpure())
                 || (task.earlier != null && !task.earlier.calls().isEmpty());
         if (isWorkflow) {
-            WorkflowThreads.begin();
+            WorkflowThreads.begin(worker.bodies(task.graphId())
+                    .filter(bodies -> bodies.spec(task.operation()).isWorkflow())
+                    .isPresent());
         }
         try {
             value = isReplay ? replay(task, body, inputs) : runLogged(task, body, inputs);
