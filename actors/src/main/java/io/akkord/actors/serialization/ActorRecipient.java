@@ -2,6 +2,7 @@ package io.akkord.actors.serialization;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.core.protocol.Recipient;
+import org.jspecify.annotations.Nullable;
 
 /** An actor as the recipient of the core's messages. It is serialized as the actor's path. */
 public record ActorRecipient<T>(ActorRef<T> ref) implements Recipient<T> {
@@ -22,5 +23,16 @@ public record ActorRecipient<T>(ActorRef<T> ref) implements Recipient<T> {
     @Override
     public boolean isLocal() {
         return ref.path().address().hasLocalScope();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ActorRecipient<?> that && ref.equals(that.ref);
+    }
+
+    /** Akka gives the temporary actors of all requests the same hash code, which makes a map of waiting clients quadratic. */
+    @Override
+    public int hashCode() {
+        return ref.path().name().hashCode();
     }
 }

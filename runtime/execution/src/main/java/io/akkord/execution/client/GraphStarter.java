@@ -11,6 +11,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.ClusterFeature;
@@ -266,7 +267,8 @@ final class GraphStarter {
 
     private Map<String, CompletionStage<ClientReply>> askEarly(
             GraphId id, Submitter.Encoded encoded, Set<String> outputs) {
-        if (encoded.parts().size() > 1 || outputs.size() > MOST_EARLY) {
+        // An entity is submitted with each call, and its output never comes.
+        if (encoded.parts().size() > 1 || outputs.size() > MOST_EARLY || StandingGraphs.isEntity(id.value())) {
             return Map.of();
         }
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
