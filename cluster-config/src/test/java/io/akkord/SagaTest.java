@@ -18,6 +18,7 @@ import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Saga;
 import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
@@ -217,7 +218,7 @@ class SagaTest extends OnVirtualCluster {
                 return "caught with " + failure.getSuppressed().length;
             }
         });
-        assertThat(trip.await()).isEqualTo("caught with 1");
+        assertThatThrownBy(trip::await).isInstanceOf(TaskFailedException.class).hasMessageContaining("undo car");
         assertThat(stateOf(trip)).isEqualTo(State.FAILED);
         BROKEN.clear();
 
@@ -225,6 +226,7 @@ class SagaTest extends OnVirtualCluster {
         pass(60);
 
         assertThat(LEDGER).containsExactly("car", "undo car");
+        assertThat(trip.await()).isEqualTo("caught with 1");
         assertThat(stateOf(trip)).isEqualTo(State.COMPLETED);
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every step that has started is undone, even one that has thrown, because it may have changed the external system
  * before it failed. An undo must therefore tolerate that there is nothing to undo. It is an effect with a token of its
  * own, and no cancellation reaches it. It is retried until it succeeds, unless it has its own retry policy. If it fails
- * for good, the other undos still run and the graph fails.
+ * for good, the other undos still run, and the graph fails and gives no result, whatever the workflow catches.
  *
  * <p>Use a saga only in the thread of its workflow method. Sagas require cluster version 4.
  */

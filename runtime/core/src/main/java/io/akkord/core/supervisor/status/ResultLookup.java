@@ -3,6 +3,8 @@ package io.akkord.core.supervisor.status;
 import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.await.KeptAnswer;
+import io.akkord.core.graph.growth.CallHeader;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskFailures;
@@ -39,12 +41,27 @@ public final class ResultLookup {
     private static TaskResult lookUp(GraphView state, String key) {
         NamedTask found = state.find(key);
         if (found instanceof NamedTask.Known known) {
+            if (followsFailedUndo(state, known.task())) {
+                return failed(state);
+            }
             return isContinued(state, known.task()) ? insteadOfNextRun(state) : of(state, known.task());
         }
         if (found instanceof NamedTask.Late late) {
             return halted(state, late.vertex()).orElseGet(TaskResult.Pending::new);
         }
         return EntityGraph.isAnswer(key) ? earlierAnswer(state, key) : new TaskResult.Unknown(key);
+    }
+
+    /** A workflow that catches the failure of its saga reports that all is undone, which is not true until the undo has been retried. */
+    private static boolean followsFailedUndo(GraphView state, int task) {
+        return state.failures().first() != null
+                && state.tasks().isRecorded(task)
+                && state.calls().of(task) == CallTable.NONE
+                && state.tasks().has(task, TaskTable.OUTPUT)
+                && state.calls()
+                        .with(CallHeader.Role.UNDO)
+                        .flatMap(state.calls()::tasks)
+                        .anyMatch(undo -> state.hasThrown(undo) && state.failsGraph(undo));
     }
 
     /** A workflow that continues as a new run returns nothing itself. */
