@@ -66,7 +66,7 @@ public final class BodyCalls {
         this.shared = new SharedTasks(state, futures, choices);
         this.sagas = new SagaSteps(state, recorder, futures, outcomes);
         this.sleepers = new SleepingWorkflows(state, recorder, outcomes);
-        this.resets = new WorkflowResets(state, recorder, reports, futures, waits, divergences);
+        this.resets = new WorkflowResets(state, recorder, futures, waits, divergences);
         waits.watch(limits);
     }
 

@@ -9,9 +9,7 @@ import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.waits.WaitGate;
-import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -41,21 +39,13 @@ public final class WorkflowResets {
 
     private final GraphView state;
     private final Recorder recorder;
-    private final TaskReports reports;
     private final FutureChanges futures;
     private final WaitGate waits;
     private final Divergences divergences;
 
-    WorkflowResets(
-            GraphView state,
-            Recorder recorder,
-            TaskReports reports,
-            FutureChanges futures,
-            WaitGate waits,
-            Divergences divergences) {
+    WorkflowResets(GraphView state, Recorder recorder, FutureChanges futures, WaitGate waits, Divergences divergences) {
         this.state = state;
         this.recorder = recorder;
-        this.reports = reports;
         this.futures = futures;
         this.waits = waits;
         this.divergences = divergences;
@@ -129,11 +119,7 @@ public final class WorkflowResets {
                     + ", on which the workflow would then rely; reset from that step");
         }
         return tasksFrom(call)
-                .filter(task -> state.graph().options(task).effect()
-                        && !state.tasks().isFinal(task)
-                        && state.tasks().attempt(task) > 0
-                        && (state.tasks().has(task, TaskTable.DISPATCHED)
-                                || !state.retries().isBetweenTries(task)))
+                .filter(task -> !state.tasks().isFinal(task) && state.hasOpenTryOfEffect(task))
                 .mapToObj(task -> "the effect " + state.graph().key(task)
                         + " may still be running; pause the graph, and reset it when that attempt has ended")
                 .findFirst();
@@ -168,9 +154,8 @@ public final class WorkflowResets {
                         late, Arrays.stream(tasks).filter(task -> !state.tasks().isFinal(task)))
                 .toArray();
 
-        IntStream.of(state.copies().workerOf(workflow), state.tasks().worker(workflow))
-                .filter(worker -> worker != TaskTable.NO_WORKER && state.tasks().has(workflow, TaskTable.DISPATCHED))
-                .forEach(worker -> reports.stop(workflow, worker));
+        futures.stopAttempts(workflow);
+
         divergences.forget(workflow);
         recorder.record(new GraphEvent.WorkflowReset(plan.call(), request, by, wallMillis));
         futures.discard(open);

@@ -252,7 +252,8 @@ public final class FutureChanges {
     }
 
     /** An attempt may have been told of its cancellation, so the body begins again. */
-    private void stopAttempts(int task) {
+    /** Stops the running attempt of a task, and its copy. */
+    public void stopAttempts(int task) {
         IntStream.of(state.copies().workerOf(task), state.tasks().worker(task))
                 .filter(worker -> worker != TaskTable.NO_WORKER && state.tasks().has(task, TaskTable.DISPATCHED))
                 .forEach(worker -> reports.stop(task, worker));

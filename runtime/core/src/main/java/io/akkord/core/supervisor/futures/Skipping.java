@@ -5,7 +5,6 @@ import io.akkord.api.EntityGraph;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -145,9 +144,6 @@ final class Skipping {
         if (state.waits().awaits(task)) {
             return state.waits().awaited(task) instanceof Awaited.Result result && EntityGraph.isAnswer(result.key());
         }
-        return state.graph().options(task).effect()
-                && state.tasks().attempt(task) > 0
-                && (state.tasks().has(task, TaskTable.DISPATCHED)
-                        || !state.retries().isBetweenTries(task));
+        return state.hasOpenTryOfEffect(task);
     }
 }

@@ -224,4 +224,11 @@ public interface GraphView extends Vertices {
                 .filter(call -> !marks().isAbandoned(call) && !marks().isSuspended(call))
                 .max();
     }
+
+    /** Whether a worker was given a try of this effect, and no failure of that try is recorded. */
+    default boolean hasOpenTryOfEffect(int task) {
+        return graph().options(task).effect()
+                && tasks().attempt(task) > 0
+                && (tasks().has(task, TaskTable.DISPATCHED) || !retries().isBetweenTries(task));
+    }
 }
