@@ -8,6 +8,7 @@ import io.akkord.api.EffectToken;
 import io.akkord.api.Entity;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
@@ -17,7 +18,6 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.Workflow;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -93,6 +93,7 @@ class FurtherRunsTest extends OnVirtualCluster {
     }
 
     static String paddedToken() {
+        assertThat(EffectToken.current().graphId()).isEqualTo(GraphId.of("tokens of ä~"));
         return EffectToken.current().text() + " ".repeat(2_000);
     }
 
@@ -105,7 +106,7 @@ class FurtherRunsTest extends OnVirtualCluster {
 
     @Test
     void eachRunHasTokensAndStoredResultsOfItsOwn() {
-        assertThat(akkord.compute("tokens", Task.call(FurtherRunsTest::tokens, List.<String>of())))
+        assertThat(akkord.compute("tokens of ä~", Task.call(FurtherRunsTest::tokens, List.<String>of())))
                 .hasSize(3)
                 .doesNotHaveDuplicates();
     }
@@ -205,15 +206,55 @@ class FurtherRunsTest extends OnVirtualCluster {
     }
 
     @Test
-    void aSignalThatComesAfterTheLastWaitOfARunReachesTheNextOne() {
-        akkord.signalWithStart("items", collector().delayedBy(Duration.ofMinutes(5)), "item", "end");
+    void eachSignalThatComesAfterTheLastWaitOfARunStartsARunUnlessAnotherRunReadsIt() {
+        akkord.signalWithStart("items", Task.call(FurtherRunsTest::serveOne), "item", "first");
         pass(60);
-        akkord.signalWithStart("items", collector(), "item", "late");
-        pass(600);
+        akkord.signalWithStart("items", Task.call(FurtherRunsTest::serveOne), "item", "second");
+        akkord.signalWithStart("items", Task.call(FurtherRunsTest::serveOne), "item", "third");
+        restart(false);
+        pass(6_000);
 
-        akkord.signalWithStart("items", collector(), "item", "end");
+        assertThat(LEDGER).containsExactly("first", "second", "third");
+        assertThat(akkord.attach("items", Object.class).await()).isEqualTo("third");
+        assertThat(statusOf(akkord.attach("items")).state()).isEqualTo(GraphStatus.State.COMPLETED);
+    }
 
-        assertThat(akkord.attach("items", Object.class).await()).isEqualTo(List.of("late"));
+    @Workflow("test-two-names")
+    static List<String> twoNames(List<String> before) {
+        inside(after(600));
+        List<String> all = new ArrayList<>(before);
+        all.add(inside(Task.first(Task.awaiting("a", String.class), Task.awaiting("b", String.class))));
+        all.add(inside(Task.first(Task.awaiting("a", String.class), Task.awaiting("b", String.class))));
+        return all.size() == 6 ? all : Session.current().continueAsNew(Task.call(FurtherRunsTest::twoNames, all));
+    }
+
+    @Test
+    void bufferedSignalsOfSeveralNamesWinRacesInTheOrderOfTheirArrival() {
+        List<String> sent = List.of("b1", "b2", "a1", "b3", "b4", "a2");
+        GraphHandle<List<String>> items =
+                akkord.submit("items", Task.call(FurtherRunsTest::twoNames, List.<String>of()));
+        sent.forEach(value -> akkord.signal("items", value.substring(0, 1), value));
+        restart(false);
+
+        assertThat(items.await()).isEqualTo(sent);
+    }
+
+    @Workflow("test-serve-one")
+    static String serveOne() {
+        String item = inside(Task.awaiting("item", String.class));
+        inside(after(600));
+        inside(slow(item, 1));
+        return item;
+    }
+
+    @Test
+    void aSignalThatItsWorkflowNeverReadsStartsExactlyOneRun() {
+        akkord.signalWithStart("items", slow("run", 600), "item", "first");
+        akkord.signalWithStart("items", slow("run", 600), "item", "second");
+        pass(6_000);
+
+        assertThat(LEDGER).containsExactly("run", "run");
+        assertThat(statusOf(akkord.attach("items")).state()).isEqualTo(GraphStatus.State.COMPLETED);
     }
 
     @Test

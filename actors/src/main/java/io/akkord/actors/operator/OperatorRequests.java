@@ -14,6 +14,7 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -80,8 +81,8 @@ public final class OperatorRequests {
         long id = OutsideValues.signalId(
                 name, idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
         long digest = SegmentCodec.digest(value.value());
-        return change(
-                graph, asker -> new GraphCommand.SendSignal(id, name, value.types(), 1, digest, value.value(), asker));
+        List<String> types = idempotencyKey.isPresent() ? value.types() : OutsideValues.forgettable(value.types());
+        return change(graph, asker -> new GraphCommand.SendSignal(id, name, types, 1, digest, value.value(), asker));
     }
 
     private GraphStatus change(GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {

@@ -179,7 +179,7 @@ public final class RemoteMessages {
                 new GraphCommand.UnpauseGraph("ada", client),
                 new GraphCommand.RetryNow("ada", client),
                 new GraphCommand.SignalWithStart(
-                        7, "item", List.of("java.lang.String"), new byte[] {1}, new byte[] {2}, client),
+                        7, "item", List.of("java.lang.String"), new byte[] {1}, new byte[] {2}, true, client),
                 new GraphCommand.AcceptCode(7, Map.of("0a1b2c3d", "Shop.java:12"), "ada", client),
                 new GraphCommand.DeclareLost(7, "ada", client),
                 new GraphCommand.GetPending(client),

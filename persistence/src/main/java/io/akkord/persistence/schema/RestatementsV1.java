@@ -15,6 +15,7 @@ final class RestatementsV1 {
         all.writes(1, GraphEvent.GraphRestated.class, GraphRestated.class, GraphRestated::of, GraphRestated::event);
         all.writes(1, GraphEvent.RunBegan.class, RunBegan.class, RunBegan::of, RunBegan::event);
         all.writes(1, GraphEvent.RunInherited.class, RunInherited.class, RunInherited::of, RunInherited::event);
+        all.writes(1, GraphEvent.RunRequested.class, RunRequested.class, RunRequested::of, RunRequested::event);
     }
 
     record ResultsCarried(
@@ -78,6 +79,16 @@ final class RestatementsV1 {
 
         GraphEvent.RunInherited event() {
             return new GraphEvent.RunInherited(piece, last);
+        }
+    }
+
+    record RunRequested(String signal, byte[] tasks) {
+        static RunRequested of(GraphEvent.RunRequested e) {
+            return new RunRequested(e.signal(), e.tasks());
+        }
+
+        GraphEvent.RunRequested event() {
+            return new GraphEvent.RunRequested(signal, tasks);
         }
     }
 }

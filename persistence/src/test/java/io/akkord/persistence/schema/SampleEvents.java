@@ -90,6 +90,7 @@ public final class SampleEvents {
                 new GraphEvent.ValueExposed("state", new byte[] {10, 0}),
                 new GraphEvent.RunBegan(812, 3, 1_767_225_600_999L),
                 new GraphEvent.RunInherited(new byte[] {2, 0}, true),
+                new GraphEvent.RunRequested("item", new byte[] {3, 0}),
                 new GraphEvent.CallLimited(3, 1_767_225_615_000L),
                 new GraphEvent.CallSuspended(3, true),
                 new GraphEvent.CallAbandoned(4, "ada@büro", 1_767_225_600_991L),

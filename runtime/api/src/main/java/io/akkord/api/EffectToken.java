@@ -60,6 +60,15 @@ public record EffectToken(String graph, int task) {
     }
 
     /**
+     * Returns the id of the graph that the effect belongs to. A step can pass it to an external system that later {@linkplain
+     * Session#signal signals} the workflow, or use it to read what an earlier attempt has {@linkplain Session#expose exposed}.
+     */
+    public GraphId graphId() {
+        int marker = graph.indexOf('~', 1);
+        return GraphId.ofKey(marker < 0 ? graph : graph.substring(0, marker));
+    }
+
+    /**
      * Returns the token as a string that is safe to use as a file name or an idempotency key. The string contains only
      * letters, digits and the characters {@code . _ - ~}.
      */

@@ -1,6 +1,6 @@
 package io.akkord.api;
 
-import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.GeneratedKeys;
 import java.util.List;
 
 /**
@@ -59,7 +59,7 @@ public final class Entity<S> {
      * @throws TaskFailedException if the method throws, in which case the state is unchanged
      */
     public <R> R call(Operation1<S, R> method) {
-        return callOnce(newKey(), method);
+        return callOnce(GeneratedKeys.next(session), method);
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Entity<S> {
      * @throws IllegalArgumentException if the argument is null
      */
     public <A, R> R call(Operation2<S, A, R> method, A argument) {
-        return callOnce(newKey(), method, argument);
+        return callOnce(GeneratedKeys.next(session), method, argument);
     }
 
     /**
@@ -114,13 +114,6 @@ public final class Entity<S> {
                         Portable.of(constructor),
                         Portable.of(method),
                         Task.literal(argument).literalValue().orElseThrow()));
-    }
-
-    /** A task of an earlier release has recorded its keys without the mark, and its replay must repeat them. */
-    private String newKey() {
-        boolean mayMark =
-                !CurrentSession.isBound() || RuntimeSession.of(session).hasReplayableCollections();
-        return (mayMark ? EntityGraph.GENERATED : "") + session.randomUUID();
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the method says what it returns

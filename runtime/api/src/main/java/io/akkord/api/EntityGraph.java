@@ -19,9 +19,6 @@ public final class EntityGraph {
 
     private static final String ANSWER = "entity answer ";
 
-    /** Begins the keys that no caller knows. */
-    static final String GENERATED = "~generated ";
-
     private EntityGraph() {}
 
     /** Returns the key of the task that holds the result of a call. */
@@ -35,11 +32,6 @@ public final class EntityGraph {
      */
     public static boolean isAnswer(String key) {
         return key.startsWith(ANSWER);
-    }
-
-    /** Returns whether a caller may know the idempotency key of the call whose answer has this task key. */
-    public static boolean isRepeatable(String key) {
-        return !key.startsWith(ANSWER + GENERATED);
     }
 
     /** Returns the initial task of an entity's graph. */

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.api.internal.Updates;
 import java.time.Duration;
 import java.time.Instant;
@@ -344,7 +345,7 @@ public interface Session extends AutoCloseable {
     /**
      * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
      * normally, even after the graph has finished. A graph that {@linkplain #continueAsNew continues as new} remembers the
-     * keys of its present run, and those of the last 4,000 signals before it.
+     * keys of all its runs.
      *
      * @param graph the receiving graph, which must already have been submitted
      * @param name the name of the signal, with 1 to 200 characters
@@ -384,8 +385,8 @@ public interface Session extends AutoCloseable {
 
     /**
      * Sends a signal to a named workflow, and starts the workflow if the name is free or its last run has completed or was
-     * cancelled. A running workflow receives the signal whatever task it was started with. A new run replaces the history and
-     * the result of the previous one, and first gets the signals of this name that a completed one has left unread.
+     * cancelled. A running workflow receives the signal whatever task it was started with. If it completes without having read
+     * the signal, the signal starts a run then. A new run replaces the history and the result of the previous one.
      *
      * <pre>{@code
      * akkord.signalWithStart("cart-7", Task.awaiting("item", String.class), "item", "tea");
@@ -399,12 +400,12 @@ public interface Session extends AutoCloseable {
      *     workflow expects a different type, or if the cluster's version is below 4
      */
     default void signalWithStart(String graph, Task<?> workflow, String name, Object value) {
-        signalWithStart(graph, workflow, name, value, randomUUID().toString());
+        signalWithStart(graph, workflow, name, value, GeneratedKeys.next(this));
     }
 
     /**
      * Sends a deduplicated signal as described for {@link #signalWithStart(String, Task, String, Object)}. A duplicate starts no
-     * run. A name remembers the keys of its present run, and those of the last 4,000 signals before it.
+     * run. A name remembers the keys of all its runs until its history is pruned.
      *
      * @param graph the name of the workflow
      * @param workflow the task of the run that is started if none is running
@@ -613,7 +614,7 @@ public interface Session extends AutoCloseable {
      * @param type the class of the answer
      */
     default <R> CompletionStage<R> update(String graph, String name, Object request, Class<R> type) {
-        return update(graph, name, request, type, randomUUID().toString());
+        return update(graph, name, request, type, GeneratedKeys.next(this));
     }
 
     /**

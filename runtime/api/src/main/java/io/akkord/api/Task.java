@@ -658,7 +658,8 @@ public final class Task<T> {
 
     /**
      * Returns a task with the result or the failure of whichever given task finishes first. The winner is recorded, so
-     * it stays the same after a restart.
+     * it stays the same after a restart. If several of the tasks are waits whose signals have arrived already, the oldest
+     * signal wins.
      *
      * <p>The other tasks are cancelled unless another task needs them, and their signals are passed on to the next
      * waiting tasks. An effect that has already started finishes its current attempt.

@@ -59,6 +59,7 @@ class SoakTest {
                         .filter(type -> type != GraphEvent.WorkflowReset.class)
                         // No simulated graph has further runs; LongLifeSweepsTest covers them.
                         .filter(type -> type != GraphEvent.RunBegan.class && type != GraphEvent.RunInherited.class)
+                        .filter(type -> type != GraphEvent.RunRequested.class)
                         // No simulated schedule has an old cluster or a clock that was ahead; see ScheduleRunsTest.
                         .filter(type -> type != GraphEvent.RunDue.class && type != GraphEvent.ScheduleRewound.class)
                         .toList());

@@ -13,28 +13,23 @@ import java.util.Optional;
  *
  * @param value has no value if the call has failed, or if its outcome is no longer kept
  * @param size the bytes that the outcome takes
- * @param isRepeatable whether a caller may repeat the call at any time, so that it must be remembered for ever
  */
-public record KeptAnswer(Given value, Optional<Thrown> thrown, int size, boolean isRepeatable) {
+public record KeptAnswer(Given value, Optional<Thrown> thrown, int size) {
 
     /** The call has run, and nothing else is known of it. */
-    public static final KeptAnswer FORGOTTEN = new KeptAnswer(Given.NOTHING, Optional.empty(), 0, true);
+    public static final KeptAnswer FORGOTTEN = new KeptAnswer(Given.NOTHING, Optional.empty(), 0);
 
     /** The failure of a call. */
     public record Thrown(String task, String node, int attempt, Failure failure) {}
 
     public static KeptAnswer of(Given value, int size) {
-        return new KeptAnswer(value, Optional.empty(), size, true);
+        return new KeptAnswer(value, Optional.empty(), size);
     }
 
     public static KeptAnswer of(Thrown thrown) {
         PackedWriter out = new PackedWriter();
         FailureCodec.write(out, thrown.failure());
-        return new KeptAnswer(Given.NOTHING, Optional.of(thrown), out.size(), true);
-    }
-
-    public KeptAnswer repeatable(boolean repeatable) {
-        return repeatable == isRepeatable ? this : new KeptAnswer(value, thrown, size, repeatable);
+        return new KeptAnswer(Given.NOTHING, Optional.of(thrown), out.size());
     }
 
     /** Returns the id of the signal that has carried the call with this answer key, or nothing for any other key. */
@@ -48,7 +43,7 @@ public record KeptAnswer(Given value, Optional<Thrown> thrown, int size, boolean
     }
 
     void writeTo(PackedWriter out) {
-        value.writeTo(out).unsigned(size).oneByte(isRepeatable ? 1 : 0).oneByte(thrown.isPresent() ? 1 : 0);
+        value.writeTo(out).unsigned(size).oneByte(thrown.isPresent() ? 1 : 0);
         thrown.ifPresent(
                 it -> FailureCodec.write(out.text(it.task()).text(it.node()).unsigned(it.attempt()), it.failure()));
     }
@@ -56,14 +51,13 @@ public record KeptAnswer(Given value, Optional<Thrown> thrown, int size, boolean
     static KeptAnswer readFrom(PackedReader in) {
         Given value = Given.readFrom(in);
         int size = in.unsignedInt();
-        boolean isRepeatable = in.oneByte() == 1;
+
         KeptAnswer answer = new KeptAnswer(
                 value,
                 in.oneByte() == 0
                         ? Optional.empty()
                         : Optional.of(new Thrown(in.text(), in.text(), in.unsignedInt(), FailureCodec.read(in))),
-                size,
-                isRepeatable);
+                size);
         // An entity may have millions of these.
         return answer.equals(FORGOTTEN) ? FORGOTTEN : answer;
     }

@@ -7,14 +7,12 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,21 +22,41 @@ import java.util.stream.Stream;
 /** The truth about what has come into one graph from outside, and about its timers. Changed by events only; one writer. */
 public final class WaitTable {
 
-    /** @param types of a signal, as in {@link WaitRules#fits} */
-    private record Value(Given given, List<String> types) {}
+    /** The stored forms of a table, each of which adds to the one before it. */
+    public enum Format {
+        PLAIN,
+        WITH_TYPES,
+        WITH_RUNS
+    }
 
-    private static final Value NOTHING = new Value(Given.NOTHING, List.of());
+    /**
+     * @param types of a signal, as in {@link WaitRules#fits}
+     * @param run the encoded tasks of the run that a signal starts if it stays unread, or nothing
+     * @param arrival orders the signals of all names
+     */
+    private record Value(Given given, List<String> types, byte[] run, long arrival) {
+        Value starting(byte[] tasks) {
+            return new Value(given, types, tasks, arrival);
+        }
+    }
+
+    /** A further run recognizes the duplicates of at least so many of the latest signals. */
+    public static final int REMEMBERED_SIGNALS = 4_000;
+
+    private static final byte[] NO_RUN = {};
+    private static final Value NOTHING = new Value(Given.NOTHING, List.of(), NO_RUN, 0);
+
     private static final int NAMED = 5;
 
     private final CompiledGraph graph;
     private final Map<Integer, Long> dueMillis = new TreeMap<>();
     private final Map<Integer, Value> taken = new TreeMap<>();
     private final Map<String, List<Value>> signals = new TreeMap<>();
-    /** In the order of arrival. */
-    private final Set<Long> signalIds = new LinkedHashSet<>();
+    private final SignalIds signalIds = new SignalIds();
 
     private final TreeMap<Integer, Integer> stored = new TreeMap<>();
     private int untaken;
+    private long arrivals;
 
     public WaitTable(CompiledGraph graph) {
         this.graph = graph;
@@ -50,6 +68,12 @@ public final class WaitTable {
 
     public boolean awaitsSignal(int task) {
         return awaits(task) && awaited(task) instanceof Awaited.Signal;
+    }
+
+    public boolean awaitsSignal(int task, String name) {
+        return awaits(task)
+                && awaited(task) instanceof Awaited.Signal wait
+                && wait.name().equals(name);
     }
 
     /** Of a task that {@link #awaits}. */
@@ -80,6 +104,11 @@ public final class WaitTable {
     /** Whether there is a signal that such a wait would take. */
     public boolean hasSignalFor(Awaited.Signal wait) {
         return placeFor(wait) >= 0;
+    }
+
+    /** Orders the waits that {@linkplain #holdsSignal hold a signal} by its arrival. */
+    public long arrivalOf(int task) {
+        return taken.getOrDefault(task, NOTHING).arrival();
     }
 
     private int placeFor(Awaited.Signal wait) {
@@ -146,7 +175,41 @@ public final class WaitTable {
     /** @param types as in {@link WaitRules#fits} */
     public void receive(long id, String name, Given value, List<String> types) {
         signalIds.add(id);
-        keptAs(name).add(new Value(noted(value), types));
+        keptAs(name).add(valueOf(value, types));
+    }
+
+    /** A further run need not remember this signal for ever, if its sender has said so by its types. */
+    public void mayForget(long id, List<String> types, long wallMillis) {
+        if (OutsideValues.isForgettable(types)) {
+            signalIds.mayForget(id, wallMillis);
+        }
+    }
+
+    /** The latest signal of this name starts a run with these tasks if it stays unread. */
+    public void requestRun(String name, byte[] tasks) {
+        List<Value> kept = Objects.requireNonNull(signals.get(name));
+        kept.set(kept.size() - 1, kept.get(kept.size() - 1).starting(tasks));
+    }
+
+    /** Returns the tasks of the run that an unread signal asks for. */
+    public Optional<byte[]> requestedRun() {
+        return signals.values().stream()
+                .flatMap(List::stream)
+                .map(Value::run)
+                .filter(run -> run.length > 0)
+                .findFirst();
+    }
+
+    /** The {@linkplain #requestedRun requested run} begins, and its signal starts no further one. */
+    public void grantRun() {
+        for (List<Value> kept : signals.values()) {
+            for (int place = 0; place < kept.size(); place++) {
+                if (kept.get(place).run().length > 0) {
+                    kept.set(place, kept.get(place).starting(NO_RUN));
+                    return;
+                }
+            }
+        }
     }
 
     /** The signals of a name, to which one is about to be added. */
@@ -171,11 +234,17 @@ public final class WaitTable {
 
     /** The signal that a task {@linkplain #holdsSignal holds} is the oldest of its name again. */
     public void returnSignal(int task) {
-        keptAs(((Awaited.Signal) awaited(task)).name()).add(0, Objects.requireNonNull(taken.remove(task)));
+        Value value = Objects.requireNonNull(taken.remove(task));
+        List<Value> kept = keptAs(((Awaited.Signal) awaited(task)).name());
+        // It may overtake an older signal of another type.
+        long arrival = kept.isEmpty()
+                ? value.arrival()
+                : Math.min(value.arrival(), kept.get(0).arrival());
+        kept.add(0, new Value(value.given(), value.types(), value.run(), arrival));
     }
 
     public void take(int task, Given value) {
-        taken.put(task, new Value(noted(value), List.of()));
+        taken.put(task, valueOf(value, List.of()));
     }
 
     /** The graph needs this value until it ends, although no task has taken it. */
@@ -183,15 +252,11 @@ public final class WaitTable {
         noted(value);
     }
 
-    /** The ids of all signals, the oldest first. */
-    public List<Long> signalIds() {
-        return List.copyOf(signalIds);
-    }
-
-    /** Returns the table of a next run that remembers these ids and has no signals yet. */
-    public WaitTable successor(Collection<Long> ids) {
+    /** Returns the table of a next run, which remembers the ids of signals and has no signals yet. */
+    public WaitTable successor() {
         WaitTable next = new WaitTable(graph);
-        next.signalIds.addAll(ids);
+        next.arrivals = arrivals;
+        signalIds.passOn(next.signalIds, REMEMBERED_SIGNALS + untaken + 1);
         return next;
     }
 
@@ -214,7 +279,11 @@ public final class WaitTable {
 
     /** Adds a signal that the runtime sends itself. */
     public void give(String name, Given value) {
-        keptAs(name).add(new Value(noted(value), List.of()));
+        keptAs(name).add(valueOf(value, List.of()));
+    }
+
+    private Value valueOf(Given given, List<String> types) {
+        return new Value(noted(given), types, NO_RUN, arrivals++);
     }
 
     private Given noted(Given value) {
@@ -228,46 +297,50 @@ public final class WaitTable {
         return dueMillis.isEmpty() && taken.isEmpty() && signalIds.isEmpty();
     }
 
-    /** @param typed whether the format has the types of signals */
-    public void writeTo(PackedWriter out, boolean typed) {
+    public void writeTo(PackedWriter out, Format format) {
         out.unsigned(dueMillis.size());
         dueMillis.forEach((task, due) -> out.unsigned(task).signed(due));
         out.unsigned(taken.size());
-        taken.forEach((task, value) -> write(out.unsigned(task), value, typed));
+        taken.forEach((task, value) -> write(out.unsigned(task), value, format));
         out.unsigned(untaken);
-        signals.forEach((name, kept) -> kept.forEach(value -> write(out.text(name), value, typed)));
-        out.unsigned(signalIds.size());
-        signalIds.forEach(out::fixedLong);
+        // The order of arrival is stored as the order of this list.
+        signals.entrySet().stream()
+                .flatMap(named -> named.getValue().stream().map(value -> Map.entry(named.getKey(), value)))
+                .sorted(Comparator.comparingLong(named -> named.getValue().arrival()))
+                .forEach(named -> write(out.text(named.getKey()), named.getValue(), format));
+        signalIds.writeTo(out, format == Format.WITH_RUNS);
     }
 
-    private static void write(PackedWriter out, Value value, boolean typed) {
+    private static void write(PackedWriter out, Value value, Format format) {
         value.given().writeTo(out);
-        if (typed) {
+        if (format != Format.PLAIN) {
             out.unsigned(value.types().size());
             value.types().forEach(out::text);
+        }
+        if (format == Format.WITH_RUNS) {
+            out.bytes(value.run());
         }
     }
 
     /** Makes an empty table the one that was written. */
-    public void readFrom(PackedReader in, boolean typed) {
+    public void readFrom(PackedReader in, Format format) {
         for (int n = in.unsignedInt(); n > 0; n--) {
             dueMillis.put(in.unsignedInt(), in.signed());
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
-            taken.put(in.unsignedInt(), read(in, typed));
+            taken.put(in.unsignedInt(), read(in, format));
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
-            keptAs(in.text()).add(read(in, typed));
+            keptAs(in.text()).add(read(in, format));
         }
-        for (int n = in.unsignedInt(); n > 0; n--) {
-            signalIds.add(in.fixedLong());
-        }
+        signalIds.readFrom(in, format == Format.WITH_RUNS);
     }
 
-    private Value read(PackedReader in, boolean typed) {
+    private Value read(PackedReader in, Format format) {
         Given given = noted(Given.readFrom(in));
-        return new Value(
-                given,
-                Stream.generate(in::text).limit(typed ? in.unsignedInt() : 0).toList());
+        List<String> types = Stream.generate(in::text)
+                .limit(format == Format.PLAIN ? 0 : in.unsignedInt())
+                .toList();
+        return new Value(given, types, format == Format.WITH_RUNS ? in.bytes() : NO_RUN, arrivals++);
     }
 }

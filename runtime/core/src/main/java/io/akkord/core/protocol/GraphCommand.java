@@ -115,9 +115,17 @@ public sealed interface GraphCommand {
     /**
      * Sends a signal, and starts a further run with these encoded tasks if the graph has ended. The answer is as for {@link
      * SendSignal}, or {@link ClientReply.Deleted} if only the record of the name is left.
+     *
+     * @param hasStarted whether the sender has just submitted the first run for this signal
      */
     record SignalWithStart(
-            long id, String name, List<String> types, byte[] value, byte[] tasks, Recipient<ClientReply> replyTo)
+            long id,
+            String name,
+            List<String> types,
+            byte[] value,
+            byte[] tasks,
+            boolean hasStarted,
+            Recipient<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
 
     /** From an operator, in a cluster of the newest version: all retries are due at once. Answer as for {@link SubmitGraph}. */

@@ -1,6 +1,7 @@
 package io.akkord.execution.checkpoint;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.supervisor.host.GraphFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -295,13 +295,19 @@ public final class CheckpointStore {
     }
 
     /**
-     * Deletes the results and values of a graph that have these numbers.
+     * Deletes the results and values of a graph's earlier runs. The present run reuses their names, so a process that was frozen
+     * meanwhile must not go on once its successor has finished the work.
      *
      * @throws StoreAwayException if some could not be deleted
      */
-    public void delete(GraphId graph, IntPredicate numbers) {
+    public void clear(GraphId graph, GraphFiles.Clearing clearing) {
+        retire(graph, clearing.retiredLife());
         try {
-            folderOf(graph).delete(numbers);
+            folderOf(graph).delete(clearing.numbers(), () -> !retired.contains(graph, clearing.token()));
+            if (clearing.isTakenOver()) {
+                retired.add(graph, clearing.token(), System.currentTimeMillis());
+            }
+
         } catch (IOException e) {
             throw new StoreAwayException("the stored results in " + placeOf(graph) + " cannot be deleted: " + e, e);
         }

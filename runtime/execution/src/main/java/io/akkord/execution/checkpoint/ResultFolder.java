@@ -46,17 +46,25 @@ record ResultFolder(ResultFiles files, GraphId graph) {
         return !equal.isEmpty() && !equal.contains(true);
     }
 
-    void delete(IntPredicate numbers) throws IOException {
+    /** Is asked immediately before each file is deleted. */
+    interface Permission {
+        boolean holds() throws IOException;
+    }
+
+    void delete(IntPredicate numbers, Permission permission) throws IOException {
         for (String file : files.names(graph.key())) {
             Matcher name = NAME.matcher(file);
             if (name.matches() && numbers.test((int) Long.parseLong(name.group(1))) && isResult(file)) {
+                if (!permission.holds()) {
+                    return;
+                }
                 files.delete(within(file));
             }
         }
     }
 
     void delete() throws IOException {
-        delete(any -> true);
+        delete(any -> true, () -> true);
         if (!files.deleteIfEmpty(graph.key())) {
             if (hasResults()) {
                 throw new IOException("results were stored there meanwhile");

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -43,12 +42,9 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
     }
 
     @Override
-    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
-        answerOf(ordered.apply(() -> {
-                            values.store().retire(values.graph(), retiredLife);
-                            values.store().delete(values.graph(), numbers);
-                        })
-                        .thenApply(done -> retiredLife))
+    public void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer) {
+        answerOf(ordered.apply(() -> values.store().clear(values.graph(), clearing))
+                        .thenApply(done -> clearing.token()))
                 .thenAccept(answer);
     }
 

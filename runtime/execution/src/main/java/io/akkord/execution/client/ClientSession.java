@@ -15,7 +15,6 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
-import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
@@ -175,7 +174,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
         recording()
                 .ifPresentOrElse(
                         own -> own.signal(graph, name, value),
-                        () -> requests.signal(graph, gateway.runtime().unique(), name, value, encoder()));
+                        () -> requests.signal(graph, Optional.empty(), name, value, encoder()));
     }
 
     @Override
@@ -183,8 +182,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
         recording()
                 .ifPresentOrElse(
                         own -> own.signal(graph, name, value, idempotencyKey),
-                        () -> requests.signal(
-                                graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder()));
+                        () -> requests.signal(graph, Optional.of(idempotencyKey), name, value, encoder()));
     }
 
     @Override
@@ -195,7 +193,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
                         () -> requests.signalWithStart(
                                 GraphId.of(graph),
                                 workflow,
-                                OutsideValues.signalId(name, idempotencyKey),
+                                idempotencyKey,
                                 name,
                                 value,
                                 graphEncoder(ClusterVersion.NEWEST)));

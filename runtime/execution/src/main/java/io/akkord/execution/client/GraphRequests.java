@@ -11,6 +11,7 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -19,10 +20,10 @@ import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
-import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -35,12 +36,21 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     /** A signal and the run that it starts travel in one message. */
     private static final int MOST_STARTING_BYTES = 120 << 10;
 
-    void signal(GraphId graph, long id, String name, Object value, ValueEncoder encoder) {
+    void signal(GraphId graph, Optional<String> key, String name, Object value, ValueEncoder encoder) {
+        long id = key.map(given -> OutsideValues.signalId(name, given)).orElseGet(gateway.runtime()::unique);
         submitter.beginning(graph.value()).ifPresent(gateway.runtime()::await);
-        send(graph, id, name, value, OutsideValues.signal(name, value, encoder));
+        byte[] bytes = OutsideValues.signal(name, value, encoder);
+        send(graph, id, name, typesOf(value, key), bytes);
     }
 
-    void signalWithStart(GraphId graph, Task<?> workflow, long id, String name, Object value, ValueEncoder encoder) {
+    private static List<String> typesOf(Object value, Optional<String> key) {
+        List<String> types = Supertypes.of(value);
+        return key.map(GeneratedKeys::isForgettable).orElse(true) ? OutsideValues.forgettable(types) : types;
+    }
+
+    void signalWithStart(GraphId graph, Task<?> workflow, String key, String name, Object value, ValueEncoder encoder) {
+        long id = OutsideValues.signalId(name, key);
+
         if (!gateway.finish(gateway.version().supports(ClusterFeature.FURTHER_RUNS))) {
             throw new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal("a signal that starts a run"));
         }
@@ -56,15 +66,18 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                     + (bytes.length + tasks.length) + " bytes, and the limit is " + MOST_STARTING_BYTES
                     + "; keep large values elsewhere, and send a reference to them");
         }
-        Function<Recipient<ClientReply>, GraphCommand> request =
-                client -> new GraphCommand.SignalWithStart(id, name, Supertypes.of(value), bytes, tasks, client);
-        ClientReply reply = gateway.finish(gateway.ask(graph.value(), request));
+        List<String> types = typesOf(value, Optional.of(key));
+        Function<Boolean, ClientReply> request = hasStarted -> gateway.finish(gateway.ask(
+                graph.value(),
+                client -> new GraphCommand.SignalWithStart(id, name, types, bytes, tasks, hasStarted, client)));
+        ClientReply reply = request.apply(false);
+
         if (reply instanceof ClientReply.Deleted) {
             deleteEnded(gateway, graph);
         }
         if (reply instanceof ClientReply.Deleted || reply instanceof ClientReply.Status) {
             startFirstRun(graph, workflow);
-            reply = gateway.finish(gateway.ask(graph.value(), request));
+            reply = request.apply(true);
         }
         if (!(reply instanceof ClientReply.Accepted)) {
             throw reply instanceof ClientReply.Status ? ResultFetcher.unknown(graph) : ResultFetcher.exception(reply);
@@ -88,14 +101,13 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
         byte[] encoded = OutsideValues.scattered(value, encoder);
         GraphId id = OutsideValues.scatteredAs(encoded);
         if (StandingGraphs.openScattered(session, id)) {
-            send(id, SCATTERING, StandingGraphs.VALUE, value, encoded);
+            send(id, SCATTERING, StandingGraphs.VALUE, Supertypes.of(value), encoded);
         }
         return Task.of(id, StandingGraphs.VALUE);
     }
 
-    private void send(GraphId graph, long id, String name, Object value, byte[] bytes) {
+    private void send(GraphId graph, long id, String name, List<String> types, byte[] bytes) {
         Submitter.Encoded encoded = Submitter.Encoded.of(bytes);
-        List<String> types = Supertypes.of(value);
         GraphStatus status = gateway.finish(submitter.send(
                 graph.value(),
                 (index, part, client) -> new GraphCommand.SignalPart(id, index, part, client),

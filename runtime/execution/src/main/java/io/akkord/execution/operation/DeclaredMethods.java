@@ -107,7 +107,7 @@ public final class DeclaredMethods {
                         : fitting.isEmpty()
                                 ? "the " + wanted + " is called with " + parameters
                                         + " arguments, and this node has only " + named
-                                        + "; keep a method with this name and the previous parameters until such tasks have ended"
+                                        + "; check the arguments, or if the method has changed, keep one with this name and the previous parameters until such tasks have ended"
                                 : "the " + wanted + " is declared by several methods: " + fitting
                                         + "; give each a name of its own");
     }

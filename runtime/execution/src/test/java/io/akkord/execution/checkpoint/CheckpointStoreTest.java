@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.supervisor.host.GraphFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -64,6 +66,21 @@ class CheckpointStoreTest {
             assertThat(store.size(GRAPH, size)).hasValue(size);
             assertThat(store.exists(GRAPH, size)).isTrue();
         }
+    }
+
+    @Test
+    void aCoordinatorThatFreezesWhileItClearsAnEarlierRunSparesTheResultsOfTheNextRun() {
+        store.store(GRAPH, 4, bytes(20));
+        IntPredicate freezes = number -> {
+            store.clear(GRAPH, new GraphFiles.Clearing(0, any -> true, 7, true));
+            assertThat(store.exists(GRAPH, 4)).isFalse();
+            store.store(GRAPH, 4, bytes(30));
+            return true;
+        };
+
+        store.clear(GRAPH, new GraphFiles.Clearing(0, freezes, 7, false));
+
+        assertThat(store.read(GRAPH, 4)).hasValue(bytes(30));
     }
 
     @Test

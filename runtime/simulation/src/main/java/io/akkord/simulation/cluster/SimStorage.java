@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** The journal, the checkpoint store and the held events, as one supervisor sees them. */
@@ -60,8 +59,8 @@ final class SimStorage implements GraphHistory, GraphFiles, HeldEvents {
     }
 
     @Override
-    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
-        answer.accept(new StoreAnswer.Done<>(retiredLife));
+    public void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer) {
+        answer.accept(new StoreAnswer.Done<>(clearing.token()));
     }
 
     @Override

@@ -430,6 +430,9 @@ public sealed interface GraphEvent {
      */
     record RunBegan(long number, long epoch, long wallMillis) implements GraphEvent {}
 
+    /** The signal of this name that has just been received starts a run with these encoded tasks if the present run leaves it unread. */
+    record RunRequested(String signal, byte[] tasks) implements GraphEvent {}
+
     /** A piece of what a run takes over: its {@link io.akkord.core.await.Inheritance}, signals and exposed values. */
     record RunInherited(byte[] piece, boolean last) implements GraphEvent {}
 

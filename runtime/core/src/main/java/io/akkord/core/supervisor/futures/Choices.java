@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.futures;
 
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.message.Failure;
@@ -14,6 +15,7 @@ import io.akkord.core.supervisor.status.FailureOrigin;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -134,9 +136,23 @@ public final class Choices {
                 state.grows(task) ? new int[0] : state.lateReaders(task).toArray()) {
             if (isOpen(choice) && state.halt(task) == 0 && (isRecorded || (isRace(choice) && waits.isReleased(task)))) {
                 decide(Decided.chosen(
-                        choice, state.inputs(choice).boxed().toList().indexOf(task)));
+                        choice, state.inputs(choice).boxed().toList().indexOf(winner(choice, task))));
             }
         }
+    }
+
+    /** Of signals that have arrived before their race began, the oldest wins, whatever the order of the contestants. */
+    private int winner(int choice, int finished) {
+        WaitTable table = state.waits();
+        if (!isRace(choice) || !table.holdsSignal(finished)) {
+            return finished;
+        }
+        return state.inputs(choice)
+                .filter(input ->
+                        input >= 0 && table.holdsSignal(input) && state.halt(input) == 0 && !state.grows(input))
+                .boxed()
+                .min(Comparator.comparingLong(table::arrivalOf))
+                .orElse(finished);
     }
 
     private void decide(Decided decision) {

@@ -19,8 +19,17 @@ public interface GraphFiles {
 
     void release(int number);
 
-    /** Deletes the files with these numbers, after it has retired an incarnation unless that is 0. The answer is the incarnation. */
-    void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer);
+    /**
+     * The deletion of the files of earlier runs.
+     *
+     * @param retiredLife the incarnation that is retired first, or 0
+     * @param token the same for all supervisors of the present run, and never 0
+     * @param isTakenOver whether a former supervisor may still be deleting, and must be stopped before the run stores anything
+     */
+    record Clearing(long retiredLife, IntPredicate numbers, long token, boolean isTakenOver) {}
+
+    /** The answer is the token. */
+    void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer);
 
     /**
      * Moves away the files of an earlier graph with this id.

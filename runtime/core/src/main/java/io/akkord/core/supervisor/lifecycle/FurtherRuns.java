@@ -7,6 +7,7 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.GraphContext;
+import io.akkord.core.supervisor.host.GraphFiles;
 import io.akkord.core.supervisor.host.StoreAnswer;
 import io.akkord.core.supervisor.requests.CatalogueEntry;
 import io.akkord.core.supervisor.requests.HeldReplies;
@@ -39,6 +40,7 @@ final class FurtherRuns {
     private final HeldReplies replies;
     private final CatalogueEntry entry;
     private final EntityRuns entity;
+    private final boolean isRecovered;
 
     /** The first one starts the next run, which answers them all. */
     private final List<GraphCommand.SignalWithStart> requests = new ArrayList<>();
@@ -47,7 +49,9 @@ final class FurtherRuns {
     private boolean hasEarlierFiles;
     private boolean isClearing;
 
-    FurtherRuns(GraphContext graph, HeldReplies replies, CatalogueEntry entry) {
+    /** @param isRecovered whether another supervisor has begun the present run */
+    FurtherRuns(GraphContext graph, HeldReplies replies, CatalogueEntry entry, boolean isRecovered) {
+        this.isRecovered = isRecovered;
         this.graph = graph;
         this.state = graph.state();
         this.replies = replies;
@@ -74,24 +78,32 @@ final class FurtherRuns {
         }
         if (!isSupported()) {
             refuse(request, ClusterFeature.FURTHER_RUNS.refusal());
-        } else if (state.isEnded() && !state.waits().hasReceived(request.id())) {
-            RequestedRun.refusal(state, request)
-                    .ifPresentOrElse(why -> refuse(request, why), () -> requests.add(request));
-            graph.requestDecision();
-        } else if (state.isSubmitted()) {
-            graph.scheduler()
-                    .waits()
-                    .signal(
-                            new GraphEvent.SignalReceived(
-                                    request.id(), request.name(), Given.of(request.value()), graph.wallMillis()),
-                            request.types())
-                    .ifPresentOrElse(
-                            why -> refuse(request, why),
-                            () -> replies.afterCommit(() -> entry.accept(request.replyTo())));
+        } else if (state.isSubmitted() || state.isEnded()) {
+            Optional<String> refusal =
+                    state.waits().hasReceived(request.id()) ? Optional.empty() : RequestedRun.refusal(state, request);
+            refusal.ifPresentOrElse(why -> refuse(request, why), () -> accept(request));
+
         } else {
             replies.sendAfterCommit(request.replyTo(), new ClientReply.Status(graph.status()));
         }
         return true;
+    }
+
+    private void accept(GraphCommand.SignalWithStart request) {
+        if (state.isEnded() && !state.waits().hasReceived(request.id())) {
+            requests.add(request);
+            graph.requestDecision();
+            return;
+        }
+        graph.scheduler()
+                .waits()
+                .signal(
+                        new GraphEvent.SignalReceived(
+                                request.id(), request.name(), Given.of(request.value()), graph.wallMillis()),
+                        request.types(),
+                        RequestedRun.ifUnread(state, request))
+                .ifPresentOrElse(
+                        why -> refuse(request, why), () -> replies.afterCommit(() -> entry.accept(request.replyTo())));
     }
 
     private void refuse(GraphCommand.SignalWithStart request, String why) {
@@ -115,7 +127,7 @@ final class FurtherRuns {
             return Optional.empty();
         }
         if (!requests.isEmpty()) {
-            return Optional.of(RequestedRun.next(state, requests.get(0)));
+            return Optional.of(RequestedRun.next(state, requests.get(0), graph.wallMillis()));
         }
         return Continuation.isDue(state)
                 ? Optional.of(Continuation.next(state))
@@ -157,8 +169,11 @@ final class FurtherRuns {
         graph.host()
                 .files()
                 .clear(
-                        state.inheritance().retiredLife(),
-                        number -> number < firstOwn && !kept.contains(number),
+                        new GraphFiles.Clearing(
+                                state.inheritance().retiredLife(),
+                                number -> number < firstOwn && !kept.contains(number),
+                                (31 * state.life() + state.submittedMillis()) | 1,
+                                isRecovered),
                         graph.onExternalReply(this::onCleared));
     }
 

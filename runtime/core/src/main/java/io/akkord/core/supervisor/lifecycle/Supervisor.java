@@ -72,10 +72,10 @@ public final class Supervisor {
     public Supervisor(GraphId id, GraphState replayed, SupervisorHost host) {
         this.state = replayed;
         this.host = host;
-        assemble(id);
+        assemble(id, true);
     }
 
-    private void assemble(GraphId id) {
+    private void assemble(GraphId id, boolean isRecovered) {
         this.gate = new CommitGate(state, host);
         this.graph = new GraphContext(id, state, host);
         this.scheduler = graph.scheduler();
@@ -92,7 +92,7 @@ public final class Supervisor {
         this.expiry = new Expiry(graph, () -> id.isTransient() && !results.haveGivenOutputs());
         this.dormancy = new Dormancy(graph);
         this.timers = new SupervisorTimers(graph, expiry, dormancy, this::onTick);
-        this.runs = new FurtherRuns(graph, replies, entry);
+        this.runs = new FurtherRuns(graph, replies, entry, isRecovered);
     }
 
     /** Goes on with the run that has just been committed, under a new epoch. */
@@ -102,7 +102,7 @@ public final class Supervisor {
         List<GraphCommand.SignalWithStart> starters = runs.requests();
         timers.stop();
         workers.graphEnded();
-        assemble(graph.id());
+        assemble(graph.id(), false);
         host.runBegan();
         requests.takeOver(formerRequests);
         entry.takeOver(formerEntry);

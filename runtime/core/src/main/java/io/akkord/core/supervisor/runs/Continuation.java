@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Decides on a workflow that continues as a new run. The workflow records the tasks of that run in a call and then returns. When
- * all its tasks have ended, the next run begins instead of the graph's end, unless the graph has failed or was cancelled.
+ * all its tasks have ended, the next run begins instead of the graph's end, unless the graph has failed or was cancelled. The same
+ * happens when a run leaves a signal unread that {@linkplain RequestedRun asks for a run}.
  */
 public final class Continuation {
 
@@ -36,12 +37,15 @@ public final class Continuation {
         return NextRun.refusal(tasksIn(call));
     }
 
-    private static boolean isWholeGraph(GraphView state, int task) {
+    static boolean hasOneOutput(GraphView state) {
         List<GraphSegment> sent = state.submission().segments();
-        return state.isSealed()
-                && sent.size() == 1
-                && sent.get(0).outputNames().size() == 1
-                && state.find(sent.get(0).outputNames().get(0)).equals(new NamedTask.Known(task))
+        return state.isSealed() && sent.size() == 1 && sent.get(0).outputNames().size() == 1;
+    }
+
+    private static boolean isWholeGraph(GraphView state, int task) {
+        return hasOneOutput(state)
+                && state.find(state.submission().segments().get(0).outputNames().get(0))
+                        .equals(new NamedTask.Known(task))
                 && state.calls().of(task) == CallTable.NONE
                 && state.graph().operation(task).kind() == OperationSpec.Kind.CALL
                 && !state.graph().options(task).effect();
@@ -55,20 +59,26 @@ public final class Continuation {
     /** Whether nothing is left to do but to begin the next run. */
     public static boolean isDue(GraphView state) {
         return state.unfinished() == 0
-                && state.continuation().isPresent()
                 && !state.isEnded()
+                && (state.continuation().isPresent()
+                        || state.waits().requestedRun().isPresent())
                 && state.counts().reruns() == 0
                 && state.failures().first() == null
                 && state.cleanUps().cancellation().isEmpty();
     }
 
     public static NextRun next(GraphView state) {
-        GraphSegment tasks = SegmentCodec.decode(
-                tasksIn(state.calls().segment(state.continuation().orElseThrow())));
-        WaitTable signals = NextRun.remembering(state.waits());
+        WaitTable signals = state.waits().successor();
         state.waits().passOn(new int[0], signals);
-        return new NextRun(
-                inPlaceOf(state, tasks).withProgram(state.graph().program()), signals, state.exposed(), Map.of());
+        if (state.continuation().isPresent()) {
+            GraphSegment tasks = SegmentCodec.decode(
+                    tasksIn(state.calls().segment(state.continuation().getAsInt())));
+            return new NextRun(
+                    inPlaceOf(state, tasks).withProgram(state.graph().program()), signals, state.exposed(), Map.of());
+        }
+        GraphSegment tasks = SegmentCodec.decode(signals.requestedRun().orElseThrow());
+        signals.grantRun();
+        return RequestedRun.of(state, inPlaceOf(state, tasks), signals);
     }
 
     /** The handles of the present run ask for its output by name. */

@@ -1,8 +1,8 @@
 package io.akkord.core.supervisor.runs;
 
-import io.akkord.api.EntityGraph;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.KeptAnswer;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.status.TaskResult;
@@ -10,12 +10,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses the calls that the next run of an entity remembers, and those among them whose answers it keeps. */
+/** Chooses the calls whose answers the next run of an entity keeps. */
 final class EntityAnswers {
 
     private static final long MOST_RECORDED_BYTES = 4 << 20;
@@ -30,17 +28,12 @@ final class EntityAnswers {
     private record Answer(long call, int task, KeptAnswer known, boolean isStored) {
 
         Answer forgotten() {
-            return new Answer(call, NO_TASK, KeptAnswer.FORGOTTEN.repeatable(known.isRepeatable()), false);
-        }
-
-        Answer repeatable(boolean repeatable) {
-            return new Answer(call, task, known.repeatable(repeatable), isStored);
+            return new Answer(call, NO_TASK, KeptAnswer.FORGOTTEN, false);
         }
     }
 
     private final GraphView state;
     private final List<Answer> remembered;
-    private final Set<Long> dropped;
 
     EntityAnswers(GraphView state) {
         this.state = state;
@@ -51,18 +44,10 @@ final class EntityAnswers {
                         all.add(new Answer(call, NO_TASK, kept, kept.value().stored() != 0)));
         IntStream.range(0, state.tasks().count()).filter(state.graph()::hasKey).forEach(task -> KeptAnswer.callOf(
                         state.graph().key(task))
-                .ifPresent(call -> all.add(answerOf(call, task)
-                        .repeatable(EntityGraph.isRepeatable(state.graph().key(task))))));
-        int first = Math.max(0, all.size() - NextRun.REMEMBERED_SIGNALS);
-        List<Answer> old = all.subList(0, first);
-        this.dropped = old.stream()
-                .filter(answer -> !answer.known().isRepeatable())
-                .map(Answer::call)
-                .collect(Collectors.toSet());
+                .ifPresent(call -> all.add(answerOf(call, task))));
+        int first = Math.max(0, all.size() - WaitTable.REMEMBERED_SIGNALS);
         this.remembered = Stream.concat(
-                        old.stream()
-                                .filter(answer -> answer.known().isRepeatable())
-                                .map(Answer::forgotten),
+                        all.subList(0, first).stream().map(Answer::forgotten),
                         withinLimits(all.subList(first, all.size())).stream())
                 .toList();
     }
@@ -105,25 +90,19 @@ final class EntityAnswers {
         return remembered.stream().mapToInt(Answer::task).filter(task -> task != NO_TASK);
     }
 
-    /** Includes the calls that have not been served yet. */
-    List<Long> rememberedCalls() {
-        return state.waits().signalIds().stream()
-                .filter(call -> !dropped.contains(call))
-                .toList();
-    }
-
-    Map<Long, KeptAnswer> kept(Map<Integer, Given> results) {
+    /** Returns the answers to the calls that the next run remembers. */
+    Map<Long, KeptAnswer> kept(Map<Integer, Given> results, WaitTable next) {
         Map<Long, KeptAnswer> kept = new LinkedHashMap<>();
-        for (Answer answer : remembered) {
-            kept.put(
-                    answer.call(),
-                    answer.task() == NO_TASK
-                            ? answer.known()
-                            : KeptAnswer.of(
-                                            results.getOrDefault(answer.task(), Given.NOTHING),
-                                            answer.known().size())
-                                    .repeatable(answer.known().isRepeatable()));
-        }
+        remembered.stream()
+                .filter(answer -> next.hasReceived(answer.call()))
+                .forEach(answer -> kept.put(
+                        answer.call(),
+                        answer.task() == NO_TASK
+                                ? answer.known()
+                                : KeptAnswer.of(
+                                        results.getOrDefault(answer.task(), Given.NOTHING),
+                                        answer.known().size())));
+
         return kept;
     }
 }

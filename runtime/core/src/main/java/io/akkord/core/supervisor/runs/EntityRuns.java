@@ -119,27 +119,24 @@ public final class EntityRuns {
         if (latest.isPresent() && !results.containsKey(latest.getAsInt())) {
             return Optional.empty();
         }
-        EntityAnswers answers = new EntityAnswers(state);
-        WaitTable signals = state.waits().successor(answers.rememberedCalls());
+        WaitTable signals = state.waits().successor();
         latest.ifPresent(task -> signals.give(STATE, Objects.requireNonNull(results.get(task))));
         Stream<String> returned = latest.isPresent() ? Stream.of(EntityGraph.CALL) : Stream.of(EntityGraph.CALL, STATE);
         state.waits()
                 .passOn(
-                        returned.mapToInt(name -> last(task -> awaits(task, name)))
+                        returned.mapToInt(name -> last(task -> state.waits().awaitsSignal(task, name)))
                                 .filter(task -> task != NONE)
                                 .toArray(),
                         signals);
         GraphSegment first = state.submission().segments().get(0);
-        GraphSegment tasks =
-                latest.isPresent() && last(task -> awaits(task, STATE)) == NONE ? awaitingState(first) : first;
+        GraphSegment tasks = latest.isPresent() && last(task -> state.waits().awaitsSignal(task, STATE)) == NONE
+                ? awaitingState(first)
+                : first;
         return Optional.of(new NextRun(
-                tasks.withProgram(state.graph().program()), signals, state.exposed(), answers.kept(results)));
-    }
-
-    private boolean awaits(int task, String signal) {
-        return state.waits().awaits(task)
-                && state.waits().awaited(task) instanceof Awaited.Signal wait
-                && wait.name().equals(signal);
+                tasks.withProgram(state.graph().program()),
+                signals,
+                state.exposed(),
+                new EntityAnswers(state).kept(results, signals)));
     }
 
     /** Turns the tasks of {@link EntityGraph#start}, a wait and {@code accept}, into tasks that wait for the state too. */

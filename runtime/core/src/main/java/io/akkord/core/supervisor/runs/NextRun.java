@@ -26,17 +26,7 @@ import java.util.Optional;
  */
 public record NextRun(GraphSegment tasks, WaitTable signals, ExposedValues exposed, Map<Long, KeptAnswer> answers) {
 
-    /** A run remembers so many of the latest signals that earlier runs have consumed. */
-    static final int REMEMBERED_SIGNALS = 4_000;
-
     private static final int PIECE = 128 << 10;
-
-    /** Returns a table without signals, which remembers the ids of the latest ones. */
-    static WaitTable remembering(WaitTable present) {
-        List<Long> ids = present.signalIds();
-        return present.successor(
-                ids.subList(Math.max(0, ids.size() - REMEMBERED_SIGNALS - present.untakenSignals()), ids.size()));
-    }
 
     /** @param firstStored a number that no stored value of the graph has had */
     public List<GraphEvent> events(GraphView present, int firstStored, long wallMillis) {
@@ -61,7 +51,7 @@ public record NextRun(GraphSegment tasks, WaitTable signals, ExposedValues expos
         long retiredLife = Stragglers.mayExist(present) ? present.life() : 0;
         new Inheritance(present.inheritance().run() + 1, firstSubmission(present), retiredLife, firstStored, answers)
                 .writeTo(out);
-        signals.writeTo(out, true);
+        signals.writeTo(out, WaitTable.Format.WITH_RUNS);
         exposed.writeTo(out);
         return out.toBytes();
     }

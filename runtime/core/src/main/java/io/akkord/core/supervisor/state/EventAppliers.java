@@ -55,6 +55,10 @@ final class EventAppliers {
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);
         on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunBegan.class, lifecycle::runBegan);
         on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunInherited.class, lifecycle::inherited);
+        on(
+                ClusterFeature.FURTHER_RUNS,
+                GraphEvent.RunRequested.class,
+                run -> truth.waits.requestRun(run.signal(), run.tasks()));
 
         on(GraphEvent.GraphExtended.class, segments::extended);
         on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
@@ -182,6 +186,10 @@ final class EventAppliers {
 
     private void receive(GraphEvent.SignalReceived signal, List<String> types) {
         truth.waits.receive(signal.id(), signal.name(), signal.value(), types);
+        // The snapshots of a first run may have a format without the times of arrival.
+        if (truth.inheritance.hasEarlierRuns()) {
+            truth.waits.mayForget(signal.id(), types, signal.wallMillis());
+        }
     }
 
     /** Applies the next event; one that is refused does not count. */

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.await.Inheritance;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class LifecycleApplier {
         if (inherited.last()) {
             PackedReader in = new PackedReader(truth.historyStart.whole());
             truth.inherit(Inheritance.readFrom(in));
-            truth.waits.readFrom(in, true);
+            truth.waits.readFrom(in, WaitTable.Format.WITH_RUNS);
             truth.exposed.readFrom(in);
         }
     }

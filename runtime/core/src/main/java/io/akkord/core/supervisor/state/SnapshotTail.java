@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.Inheritance;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -37,7 +38,7 @@ final class SnapshotTail {
             truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
         }
         if (version >= SnapshotCodec.WITH_WAITS) {
-            truth.waits.writeTo(out, version >= SnapshotCodec.WITH_REPLAY);
+            truth.waits.writeTo(out, formatOfWaits(version));
             truth.schedule.writeTo(out);
             out.oneByte(truth.passivation.isPresent() ? 1 : 0);
             truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
@@ -62,6 +63,13 @@ final class SnapshotTail {
                 truth.inheritance.writeTo(out);
             }
         }
+    }
+
+    private static WaitTable.Format formatOfWaits(int version) {
+        if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
+            return WaitTable.Format.WITH_RUNS;
+        }
+        return version >= SnapshotCodec.WITH_REPLAY ? WaitTable.Format.WITH_TYPES : WaitTable.Format.PLAIN;
     }
 
     private static void failures(PackedWriter out, TaskFailures failures) {
@@ -103,7 +111,7 @@ final class SnapshotTail {
             truth.haltedLate.put((int) in.signed(), in.unsignedInt());
         }
         if (version >= SnapshotCodec.WITH_WAITS) {
-            truth.waits.readFrom(in, version >= SnapshotCodec.WITH_REPLAY);
+            truth.waits.readFrom(in, formatOfWaits(version));
             truth.schedule.readFrom(in);
             if (in.oneByte() == 1) {
                 truth.passivation = Optional.of(new GraphEvent.GraphPassivated(in.signed(), in.text()));

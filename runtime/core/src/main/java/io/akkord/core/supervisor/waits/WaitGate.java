@@ -148,6 +148,11 @@ public final class WaitGate implements Gate {
 
     /** Takes a signal of these {@linkplain io.akkord.core.await.WaitRules#refusal types}, unless it has done so before; gives the refusal. */
     public Optional<String> signal(GraphEvent.SignalReceived signal, List<String> types) {
+        return signal(signal, types, Optional.empty());
+    }
+
+    /** @param run the encoded tasks of the run that the signal starts if it stays unread */
+    public Optional<String> signal(GraphEvent.SignalReceived signal, List<String> types, Optional<byte[]> run) {
         if (hasReceived(signal.id())) {
             return Optional.empty();
         }
@@ -163,6 +168,7 @@ public final class WaitGate implements Gate {
                     recorder.supports(ClusterFeature.TYPED_SIGNALS)
                             ? new GraphEvent.TypedSignalReceived(signal, types)
                             : signal);
+            run.ifPresent(tasks -> recorder.record(new GraphEvent.RunRequested(signal.name(), tasks)));
             waiters.deliver(signal.name());
         }
         return refusal;

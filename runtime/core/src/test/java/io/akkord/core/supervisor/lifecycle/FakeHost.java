@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** Hosts a supervisor  whose workers never answer. Its time, its journal and its disk are in the hands of the test. */
@@ -138,8 +137,8 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     }
 
     @Override
-    public void clear(long retiredLife, IntPredicate numbers, Consumer<StoreAnswer<Long>> answer) {
-        answer.accept(new StoreAnswer.Done<>(retiredLife));
+    public void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer) {
+        answer.accept(new StoreAnswer.Done<>(clearing.token()));
     }
 
     @Override

@@ -1,0 +1,77 @@
+package io.akkord.core.await;
+
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The ids of the signals that a graph has received, by which it recognizes duplicates. */
+final class SignalIds {
+    /** A sender without a key repeats its signal only until it is acknowledged, which takes less time than this. */
+    private static final long REPETITION_MILLIS = 60_000;
+
+    /** In the order of arrival. */
+    private final Set<Long> all = new LinkedHashSet<>();
+
+    /** When the signals arrived whose ids may be forgotten. */
+    private final Map<Long, Long> forgettable = new HashMap<>();
+
+    void add(long id) {
+        all.add(id);
+    }
+
+    void mayForget(long id, long wallMillis) {
+        forgettable.put(id, wallMillis);
+    }
+
+    boolean contains(long id) {
+        return all.contains(id);
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    /** Passes on all ids, except for the forgettable ones that are both old and not among the latest. */
+    void passOn(SignalIds next, int latest) {
+        long now =
+                forgettable.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        int later = all.size();
+        for (Long id : all) {
+            Long arrived = forgettable.get(id);
+            if (arrived == null) {
+                next.add(id);
+            } else if (later <= latest || now - arrived < REPETITION_MILLIS) {
+                next.add(id);
+                next.mayForget(id, arrived);
+            }
+            later--;
+        }
+    }
+
+    void writeTo(PackedWriter out, boolean withArrivals) {
+        out.unsigned(all.size());
+        for (Long id : all) {
+            out.fixedLong(id);
+            if (withArrivals) {
+                Long arrived = forgettable.get(id);
+                out.oneByte(arrived == null ? 0 : 1);
+                if (arrived != null) {
+                    out.signed(arrived);
+                }
+            }
+        }
+    }
+
+    void readFrom(PackedReader in, boolean withArrivals) {
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            long id = in.fixedLong();
+            add(id);
+            if (withArrivals && in.oneByte() == 1) {
+                mayForget(id, in.signed());
+            }
+        }
+    }
+}
