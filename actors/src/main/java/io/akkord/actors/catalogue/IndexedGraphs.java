@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,11 +43,11 @@ final class IndexedGraphs {
     static CompletionStage<IndexedGraphs> read(GraphIndex index, NodeSettings.Storage storage, Executor thread) {
         IndexedGraphs graphs = new IndexedGraphs();
         if (storage.backend().isShared()) {
-            return graphs.behind("", index, thread);
+            return graphs.addAll(index.states("", A_PAGE), index, thread);
         }
         Path marks = HighWaterMark.directoryBeside(storage.journal());
         return CompletableFuture.runAsync(() -> graphs.unmatched.addAll(HighWaterMark.unsortedIds(marks)), thread)
-                .thenCompose(listed -> graphs.behind("", index, thread))
+                .thenCompose(listed -> graphs.addAll(index.states("", A_PAGE), index, thread))
                 .thenComposeAsync(read -> graphs.withLost(index, marks), thread);
     }
 
@@ -70,16 +71,19 @@ final class IndexedGraphs {
         return all.thenApply(done -> this);
     }
 
-    private CompletionStage<IndexedGraphs> behind(String key, GraphIndex index, Executor thread) {
-        return index.states(key, A_PAGE)
-                .thenComposeAsync(
-                        page -> {
-                            page.forEach(each -> add(each.getKey(), each.getValue()));
-                            return page.size() < A_PAGE
-                                    ? CompletableFuture.completedStage(this)
-                                    : behind(page.get(page.size() - 1).getKey(), index, thread);
-                        },
-                        thread);
+    /** The journal reads the next page while this one is added. */
+    private CompletionStage<IndexedGraphs> addAll(
+            CompletionStage<List<Map.Entry<String, IndexedState>>> first, GraphIndex index, Executor thread) {
+        return first.thenComposeAsync(
+                page -> {
+                    Optional<CompletionStage<List<Map.Entry<String, IndexedState>>>> next = page.size() < A_PAGE
+                            ? Optional.empty()
+                            : Optional.of(index.states(page.get(page.size() - 1).getKey(), A_PAGE));
+                    page.forEach(each -> add(each.getKey(), each.getValue()));
+                    return next.map(rest -> addAll(rest, index, thread))
+                            .orElseGet(() -> CompletableFuture.completedStage(this));
+                },
+                thread);
     }
 
     private void add(String key, IndexedState state) {

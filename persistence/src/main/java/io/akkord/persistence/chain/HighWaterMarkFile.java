@@ -2,7 +2,6 @@ package io.akkord.persistence.chain;
 
 import io.akkord.api.scratch.Fsync;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -74,10 +73,8 @@ final class HighWaterMarkFile implements AutoCloseable {
 
     /** All pages, one behind the other. */
     byte[] read() throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
-            byte[] pages = in.readAllBytes();
-            return Arrays.copyOf(pages, pages.length / PAGE * PAGE);
-        }
+        byte[] pages = Files.readAllBytes(path);
+        return pages.length % PAGE == 0 ? pages : Arrays.copyOf(pages, pages.length / PAGE * PAGE);
     }
 
     /** Leaves no file open that was not open for writing before. */

@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -168,9 +167,9 @@ public final class HighWaterMarkFiles implements AutoCloseable {
     }
 
     private void index(HighWaterMarkFile book, byte[] pages) {
-        for (int page = 0; page < pages.length / HighWaterMarkFile.PAGE; page++) {
-            byte[] bytes =
-                    Arrays.copyOfRange(pages, page * HighWaterMarkFile.PAGE, (page + 1) * HighWaterMarkFile.PAGE);
+        byte[] bytes = new byte[HighWaterMarkFile.PAGE];
+        for (int page = 0; page < pages.length / bytes.length; page++) {
+            System.arraycopy(pages, page * bytes.length, bytes, 0, bytes.length);
             String id = HighWaterMarkFile.id(bytes);
             if (id != null) {
                 // The journal has the same text.

@@ -1,6 +1,9 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.scratch.FileClaim;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.chain.HighWaterMarkFiles;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
@@ -9,7 +12,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The lock of a LevelDB directory: who holds it, and held by a tool that changes what lies there, so that nobody opens it
@@ -25,6 +30,7 @@ public final class LevelDbLock implements AutoCloseable {
 
     private final Path directory;
     private final FileClaim claim;
+    private CompletableFuture<Optional<HighWaterMarkFiles>> marks = CompletableFuture.completedFuture(Optional.empty());
 
     private LevelDbLock(Path directory, FileClaim claim) {
         this.directory = directory;
@@ -76,15 +82,28 @@ public final class LevelDbLock implements AutoCloseable {
         }
     }
 
+    /**
+     * Reads the journal's marks in the background and keeps them until {@link #close}, so that a starting node reads them only once. If that
+     * fails, whoever needs them tries again and reports the error.
+     */
+    synchronized void preloadMarks() {
+        marks = CompletableFuture.supplyAsync(
+                        () -> Optional.of(HighWaterMarkFiles.use(HighWaterMark.directoryBeside(directory))),
+                        DaemonThreads.executor("akkord-start"))
+                .exceptionally(unreadable -> Optional.empty());
+    }
+
     /** The directory, where it was when the lock was taken. */
     Path directory() {
         return directory;
     }
 
     @Override
-    public void close() {
-        try {
-            claim.close();
+    public synchronized void close() {
+        try (claim) {
+            marks.join().ifPresent(HighWaterMarkFiles::close);
+            marks = CompletableFuture.completedFuture(Optional.empty());
+
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

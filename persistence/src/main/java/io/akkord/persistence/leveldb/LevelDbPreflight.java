@@ -62,6 +62,7 @@ public final class LevelDbPreflight {
         LevelDbLock lock = LevelDbLock.hold(directory);
         try {
             lock.handOver();
+            lock.preloadMarks();
             requireOpenable(directory, nativeLibrary);
             return lock;
         } catch (RuntimeException e) {

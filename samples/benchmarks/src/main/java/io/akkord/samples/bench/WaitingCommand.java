@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
         name = "waiting",
         description = {
             "Measures the cost of graphs that wait for a signal.",
-            "The benchmark kills and restarts the coordinator. After the coordinator restarts, the benchmark measures"
-                    + " the time until a new graph is accepted, heap usage, threads, idle processor time, and the time from a"
+            "The benchmark kills and restarts the coordinator five times. It measures the median of"
+                    + " the time until a new graph is accepted, and then heap usage, threads, idle processor time, and the time from a"
                     + " signal to the completion of its graph.",
             "The baseline is the same coordinator with an empty journal."
         })
@@ -45,6 +45,7 @@ public final class WaitingCommand implements Callable<Integer> {
     private static final Duration TIME_LIMIT = Duration.ofDays(3);
     private static final int SUBMITTERS = 16;
     private static final int SIGNALS = 20;
+    private static final int RESTARTS = 5;
     private static final double NANOS_A_SECOND = 1e9;
 
     /** A graph is passivated when no client has wanted it for 15 s. */
@@ -107,22 +108,27 @@ public final class WaitingCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private Restarted restart(ProcessCluster cluster, String probe) throws Exception {
-        long began = System.nanoTime();
-        long pid = cluster.restartCoordinator().pid();
-        double startSeconds;
-        try (Session akkord = cluster.connect()) {
-            akkord.submit(probe, waiting(probe));
-            startSeconds = (System.nanoTime() - began) / NANOS_A_SECOND;
-            signal(akkord, probe);
+    private Restarted restart(ProcessCluster cluster, String prefix) throws Exception {
+        List<Double> startSeconds = new ArrayList<>();
+        long pid = 0;
+        for (int number = 0; number < RESTARTS; number++) {
+            String probe = prefix + "-" + number;
+            long began = System.nanoTime();
+            pid = cluster.restartCoordinator().pid();
+            try (Session akkord = cluster.connect()) {
+                akkord.submit(probe, waiting(probe));
+                startSeconds.add((System.nanoTime() - began) / NANOS_A_SECOND);
+                signal(akkord, probe);
+            }
         }
+
         TimeUnit.SECONDS.sleep(idleSeconds);
         Duration before = processorTime(pid);
         TimeUnit.SECONDS.sleep(idleSeconds);
         double idle = processorTime(pid).minus(before).toNanos() / NANOS_A_SECOND / idleSeconds;
         long worker = cluster.workers().get(0).pid();
         return new Restarted(
-                startSeconds,
+                Medians.of(startSeconds),
                 100 * idle,
                 Footprint.liveBytes(pid),
                 Footprint.threads(pid),
