@@ -46,10 +46,9 @@ final class HistoryNumbers {
     private final AtomicLong drops = new AtomicLong();
 
     /** @param stored the entries that the database has */
-    HistoryNumbers(DB db, Map<String, Object> stored) {
+    HistoryNumbers(DB db, Map<String, Integer> stored) {
         this.db = db;
-        stored.forEach((id, value) -> {
-            int number = (Integer) value;
+        stored.forEach((id, number) -> {
             next = Math.max(next, number + 1);
             if (id.startsWith(FREE)) {
                 free.add(number);

@@ -73,7 +73,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final ChangedGraphs changed = new ChangedGraphs();
     private volatile boolean closing;
-    private @Nullable HistoryNumbers numbers;
+    private volatile @Nullable HistoryNumbers numbers;
     private @Nullable UnsyncedMarks marks;
 
     /** For Akka; see {@link #start}. */
@@ -96,13 +96,12 @@ public final class LevelDbJournal extends LeveldbJournal {
         return new LevelDbIndex(journal);
     }
 
-    /** Akka has read the ids by now. Its map of them can only grow, so it is emptied. */
+    /** Akka's map of the ids is slow to build and can only grow, so it stays empty. */
     @Override
     public void preStart() {
         super.preStart();
-        numbers = new HistoryNumbers(
-                leveldb(), CollectionConverters.asJava(akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap()));
-        akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
+        numbers = new HistoryNumbers(leveldb(), LevelDbScan.names(leveldb(), any -> true));
+
         marks = new UnsyncedMarks(
                 leveldb(), leveldbDir().toPath(), UnsyncedMarks.timer(context().system()));
     }
@@ -320,7 +319,11 @@ public final class LevelDbJournal extends LeveldbJournal {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // While it starts, Akka reads only its map of the ids.
     public <R> R withIterator(Function1<DBIterator, R> body) {
+        if (numbers == null) {
+            return (R) scala.collection.immutable.Map$.MODULE$.empty();
+        }
         open.readLock().lock();
         try {
             requireOpen();

@@ -153,7 +153,9 @@ public final class LevelDbPreflight {
     /** Opens it as Akka does, and reads what Akka reads at once: the ids. Damage among the events is found per id. */
     private static void open(Path directory) {
         try (DB db = LevelDbFiles.open(directory, new Options().createIfMissing(false))) {
-            recoverMarks(db, directory, LevelDbScan.ids(db).keySet());
+            Set<String> unsynced = Set.copyOf(UnsyncedMarks.read(db).values());
+            recoverMarks(
+                    db, directory, LevelDbScan.names(db, unsynced::contains).keySet());
         } catch (JournalUnavailableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBIterator;
@@ -27,10 +28,15 @@ final class LevelDbScan {
 
     /** All persistence ids with their numbers, in the order in which they first wrote. */
     static Map<String, Integer> ids(DB db) {
+        return names(db, name -> !name.startsWith(TAG_PREFIX));
+    }
+
+    /** Reads all entries that give a name its number, those of tags too, and returns the wanted ones. */
+    static Map<String, Integer> names(DB db, Predicate<String> isWanted) {
         Map<String, Integer> found = new LinkedHashMap<>();
         from(db, LevelDbKey.firstId(), (key, value) -> {
             String name = new String(value, StandardCharsets.UTF_8);
-            if (key.namesAnId() && !name.startsWith(TAG_PREFIX)) {
+            if (key.namesAnId() && isWanted.test(name)) {
                 found.put(name, key.mapping());
             }
             return key.namesAnId();

@@ -95,7 +95,8 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     private static boolean isBlank(int codePoint) {
-        return Character.isISOControl(codePoint) || Character.isSpaceChar(codePoint);
+        boolean isVisibleAscii = codePoint > ' ' && codePoint <= '~';
+        return !isVisibleAscii && (Character.isISOControl(codePoint) || Character.isSpaceChar(codePoint));
     }
 
     private static byte[] sha256(byte[] bytes) {
