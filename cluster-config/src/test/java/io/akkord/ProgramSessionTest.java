@@ -15,6 +15,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.Workflow;
 import io.akkord.cluster.node.OwningSession;
+import io.akkord.execution.call.WorkflowThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -118,6 +119,12 @@ class ProgramSessionTest extends OnOneSlot {
                 .join();
     }
 
+    static boolean extendingFromAnotherThread() {
+        CompletableFuture.runAsync(() -> program.open().submit(step("a")), task -> new Thread(task).start())
+                .join();
+        return true;
+    }
+
     static boolean signallingFromAnotherThread() {
         Session own = Session.current();
         CompletableFuture.runAsync(() -> own.signal("other", "a", "b"), task -> new Thread(task).start())
@@ -128,6 +135,8 @@ class ProgramSessionTest extends OnOneSlot {
     @Test
     void aCallFromAnotherThreadIsRefused() {
         assertThatThrownBy(() -> replayed(node.akkord(), ProgramSessionTest::onAnotherThread))
+                .hasMessageContaining("from another thread");
+        assertThatThrownBy(() -> replayed(node.akkord(), ProgramSessionTest::extendingFromAnotherThread))
                 .hasMessageContaining("from another thread");
         assertThatThrownBy(() -> replayed(node.akkord(), ProgramSessionTest::signallingFromAnotherThread))
                 .hasMessageContaining("only on the thread of its task");
@@ -180,6 +189,21 @@ class ProgramSessionTest extends OnOneSlot {
 
         assertThatThrownBy(() -> replayed(node.akkord(), method)).hasMessageContaining("from another thread");
         assertThat(LEDGER).isEmpty();
+    }
+
+    @Test
+    void aParallelStreamOfTheProgramIsNotRefusedWhenItsThreadHasJustLeftAnInlineTask() {
+        LedgerSteps.reset();
+        program = node.akkord();
+        // Another thread sees this if the task ends between finding its thread and reading its stack.
+        WorkflowThreads.begin(false);
+        try {
+            List.of("a", "b").parallelStream().forEach(ProgramSessionTest::chargeInParallel);
+        } finally {
+            WorkflowThreads.end();
+        }
+
+        assertThat(LEDGER).isNotEmpty();
     }
 
     @Test

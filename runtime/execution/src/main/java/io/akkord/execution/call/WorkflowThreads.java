@@ -2,6 +2,8 @@ package io.akkord.execution.call;
 
 import io.akkord.api.CurrentSession;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkflowThreads {
 
-    private record Method(String type, String name) {}
+    private record Method(String type, String name) {
+        boolean runsTask() {
+            return type.equals("io.akkord.execution.worker.TaskCalls");
+        }
+    }
 
     private static final Method PARALLEL = new Method("java.util.concurrent.ForkJoinTask", "invoke");
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$\\d+|(.+?)\\$lambda[$-]\\d+.*");
@@ -33,8 +39,8 @@ public final class WorkflowThreads {
     /** Their stacks are read only when they are needed. */
     private static final Set<Thread> RUNNING = ConcurrentHashMap.newKeySet();
 
-    /** The distinct stacks of the workflow methods that wait, with their numbers. */
-    private static final Map<Set<Method>, Integer> WAITING = new ConcurrentHashMap<>();
+    /** The distinct stacks of the workflow methods that wait, with their numbers. Its lock also guards the moves to and from {@link #RUNNING}. */
+    private static final Map<Set<Method>, Integer> WAITING = new HashMap<>();
 
     /** Holds the thread of a declared workflow until its attempt ends. The threads that it starts inherit the reference. */
     private static final ThreadLocal<@Nullable AtomicReference<@Nullable Thread>> STARTER =
@@ -61,19 +67,23 @@ public final class WorkflowThreads {
     /** Runs the wait of a workflow method. */
     static <T> T waiting(Supplier<T> wait) {
         Set<Method> stack = ownStack();
-        WAITING.merge(stack, 1, Integer::sum);
-        RUNNING.remove(Thread.currentThread());
+        synchronized (WAITING) {
+            WAITING.merge(stack, 1, Integer::sum);
+            RUNNING.remove(Thread.currentThread());
+        }
         try {
             return wait.get();
         } finally {
-            RUNNING.add(Thread.currentThread());
-            WAITING.compute(stack, (same, count) -> count == null || count == 1 ? null : count - 1);
+            synchronized (WAITING) {
+                RUNNING.add(Thread.currentThread());
+                WAITING.compute(stack, (same, count) -> count == null || count == 1 ? null : count - 1);
+            }
         }
     }
 
     /** Whether this thread runs no task itself, but works for a workflow method. */
     public static boolean isHelper() {
-        if ((RUNNING.isEmpty() && WAITING.isEmpty()) || CurrentSession.isBound()) {
+        if (CurrentSession.isBound() || !hasWorkflows()) {
             return false;
         }
         if (isStartedByWorkflow()) {
@@ -89,9 +99,22 @@ public final class WorkflowThreads {
                 && own.stream().anyMatch(method -> method.type().startsWith("java.util.stream."));
         Predicate<Set<Method>> isServed = stack -> !Collections.disjoint(stack, origins)
                 || (isParallel && stack.contains(PARALLEL) && sharesClass(stack, own));
-        return (isParallel || !origins.isEmpty())
-                && (RUNNING.stream().map(WorkflowThreads::stackOf).anyMatch(isServed)
-                        || WAITING.keySet().stream().anyMatch(isServed));
+        return (isParallel || !origins.isEmpty()) && workflowStacks().anyMatch(isServed);
+    }
+
+    private static boolean hasWorkflows() {
+        synchronized (WAITING) {
+            return !RUNNING.isEmpty() || !WAITING.isEmpty();
+        }
+    }
+
+    /** The stacks of running methods are read lazily, and thus outside of the lock. */
+    private static Stream<Set<Method>> workflowStacks() {
+        synchronized (WAITING) {
+            return Stream.concat(
+                    List.copyOf(WAITING.keySet()).stream(),
+                    List.copyOf(RUNNING).stream().map(WorkflowThreads::stackOf));
+        }
     }
 
     /** A fork-join pool and the threads of the runtime serve the whole program, whoever has happened to start them. */
@@ -133,14 +156,16 @@ public final class WorkflowThreads {
                 frames -> inTask(frames.map(frame -> new Method(frame.getClassName(), frame.getMethodName()))));
     }
 
+    /** The thread may have left its task meanwhile. In an inline session, it then runs the program's own code again. */
     private static Set<Method> stackOf(Thread thread) {
-        return inTask(Stream.of(thread.getStackTrace())
-                .map(frame -> new Method(frame.getClassName(), frame.getMethodName())));
+        List<Method> frames = Stream.of(thread.getStackTrace())
+                .map(frame -> new Method(frame.getClassName(), frame.getMethodName()))
+                .toList();
+        return frames.stream().anyMatch(Method::runsTask) ? inTask(frames.stream()) : Set.of();
     }
 
     /** An inline session runs a task on top of the frames of its caller, which are not the task's. */
     private static Set<Method> inTask(Stream<Method> frames) {
-        return frames.takeWhile(method -> !method.type().equals("io.akkord.execution.worker.TaskCalls"))
-                .collect(Collectors.toSet());
+        return frames.takeWhile(method -> !method.runsTask()).collect(Collectors.toSet());
     }
 }

@@ -159,9 +159,13 @@ public abstract class ClientSession implements Session, RuntimeSession {
     @Override
     public OpenGraph open(GraphOptions options) {
         Optional<ProgramCalls> workflow = options.id().isPresent() ? Optional.empty() : workflow();
-        return graphs.open(
-                options,
-                task -> workflow.ifPresent(calls -> calls.refuseEffects(task, "added to an unnamed open graph")));
+        boolean isOfHelper = options.id().isEmpty() && WorkflowThreads.isHelper();
+        return graphs.open(options, task -> {
+            if (isOfHelper) {
+                refuseHelperThread(() -> ProgramCalls.mayAct(List.of(task)));
+            }
+            workflow.ifPresent(calls -> calls.refuseEffects(task, "added to an unnamed open graph"));
+        });
     }
 
     @Override
