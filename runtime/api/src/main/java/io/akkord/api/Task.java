@@ -659,7 +659,7 @@ public final class Task<T> {
     /**
      * Returns a task with the result or the failure of whichever given task finishes first. The winner is recorded, so
      * it stays the same after a restart. If several of the tasks are waits whose signals have arrived already, the oldest
-     * signal wins.
+     * signal wins. In a {@link Workflow}, that includes waits whose values are converted by {@link #map}.
      *
      * <p>The other tasks are cancelled unless another task needs them, and their signals are passed on to the next
      * waiting tasks. An effect that has already started finishes its current attempt.

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.futures;
 
-import io.akkord.core.await.WaitTable;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.message.Failure;
@@ -15,7 +14,6 @@ import io.akkord.core.supervisor.status.FailureOrigin;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -33,6 +31,7 @@ public final class Choices {
     private final WaitGate waits;
     private final CleanUps cleanUps;
     private final LosingWaits losers;
+    private final SignalRaces signals;
 
     /** Inputs to look at. A wait that is over wins at once, so that the choice does not depend on when a worker is free. */
     private final IntList released = new IntList();
@@ -45,6 +44,7 @@ public final class Choices {
         this.recorder = recorder;
         this.waits = waits;
         this.cleanUps = cleanUps;
+        this.signals = new SignalRaces(state);
         this.losers = new LosingWaits(
                 state,
                 RecordedProgress.effects(state),
@@ -135,24 +135,27 @@ public final class Choices {
         for (int choice :
                 state.grows(task) ? new int[0] : state.lateReaders(task).toArray()) {
             if (isOpen(choice) && state.halt(task) == 0 && (isRecorded || (isRace(choice) && waits.isReleased(task)))) {
-                decide(Decided.chosen(
-                        choice, state.inputs(choice).boxed().toList().indexOf(winner(choice, task))));
+                choose(choice, winner(choice, task));
+            }
+        }
+        // This does not wait for the conversions, because a snapshot does not keep the order of the signals that waits
+        // hold.
+        for (int choice : signals.readersOfConversions(task)) {
+            List<Integer> signalled = isOpen(choice) && isRace(choice) ? signals.signalled(choice) : List.of();
+            if (signalled.size() > 1) {
+                choose(choice, signalled.get(0));
             }
         }
     }
 
-    /** Of signals that have arrived before their race began, the oldest wins, whatever the order of the contestants. */
+    /** Of signals that have arrived, the oldest wins, whatever the order of the contestants. */
     private int winner(int choice, int finished) {
-        WaitTable table = state.waits();
-        if (!isRace(choice) || !table.holdsSignal(finished)) {
-            return finished;
-        }
-        return state.inputs(choice)
-                .filter(input ->
-                        input >= 0 && table.holdsSignal(input) && state.halt(input) == 0 && !state.grows(input))
-                .boxed()
-                .min(Comparator.comparingLong(table::arrivalOf))
-                .orElse(finished);
+        List<Integer> signalled = isRace(choice) ? signals.signalled(choice) : List.of();
+        return signalled.contains(finished) ? signalled.get(0) : finished;
+    }
+
+    private void choose(int choice, int input) {
+        decide(Decided.chosen(choice, state.inputs(choice).boxed().toList().indexOf(input)));
     }
 
     private void decide(Decided decision) {
