@@ -18,8 +18,14 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.Workflow;
+import io.akkord.core.await.SignalTries;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GatewayCommand;
+import io.akkord.core.protocol.GraphCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -319,15 +325,38 @@ class FurtherRunsTest extends OnVirtualCluster {
         assertThat(log.call(Log::append, 1)).isEqualTo(8);
     }
 
+    /** Sends the second try of a signal without a key, whose id the graph does not know. */
+    private ClientReply repeatAfter(Duration age, GraphId graph) {
+        AtomicLong nanos = new AtomicLong();
+        SignalTries tries =
+                new SignalTries(List.of(String.class.getName()), true, () -> nanos.getAndAdd(age.toNanos()));
+        tries.next();
+        List<ClientReply> replies = new ArrayList<>();
+        cluster.tell(new GatewayCommand.ToGraph(
+                graph.value(),
+                new GraphCommand.SendSignal(age.toNanos(), "unread", tries.next(), 1, 0, new byte[1], replies::add)));
+        pass(1);
+        return replies.get(0);
+    }
+
     @Test
-    void anEntityRemembersTheKeysOfItsCallersThroughThousandsOfCalls() {
+    void afterThousandsOfCallsAnEntityRepeatsNeitherACallWithAKeyNorOneThatItHasForgotten() {
         Entity<Log> log = akkord.entity("log", Log::new);
         log.callOnce("first", Log::append, 1);
+        // A large call ends the first run, whose signals are never forgotten.
+        assertThatThrownBy(() -> log.call(Log::refuse, new byte[3 << 20])).isInstanceOf(TaskFailedException.class);
+        log.call(Log::append, 0);
+        pass(600);
         IntStream.range(0, 4_600).forEach(call -> log.call(Log::append, 0));
         restart(false);
 
         assertThatThrownBy(() -> log.callOnce("first", Log::append, 1))
                 .hasMessageContaining("the call was not run again");
+        assertThat(repeatAfter(Duration.ofSeconds(660), log.id()))
+                .isInstanceOf(ClientReply.Refused.class)
+                .asString()
+                .contains("no longer knows");
+        assertThat(repeatAfter(Duration.ofSeconds(300), log.id())).isInstanceOf(ClientReply.Accepted.class);
         assertThat(log.call(Log::append, 0)).isEqualTo(1);
     }
 

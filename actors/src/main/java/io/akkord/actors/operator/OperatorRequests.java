@@ -9,12 +9,12 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
+import io.akkord.core.await.SignalTries;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -81,8 +81,9 @@ public final class OperatorRequests {
         long id = OutsideValues.signalId(
                 name, idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
         long digest = SegmentCodec.digest(value.value());
-        List<String> types = idempotencyKey.isPresent() ? value.types() : OutsideValues.forgettable(value.types());
-        return change(graph, asker -> new GraphCommand.SendSignal(id, name, types, 1, digest, value.value(), asker));
+        SignalTries tries = new SignalTries(value.types(), idempotencyKey.isEmpty(), System::nanoTime);
+        return change(
+                graph, asker -> new GraphCommand.SendSignal(id, name, tries.next(), 1, digest, value.value(), asker));
     }
 
     private GraphStatus change(GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {

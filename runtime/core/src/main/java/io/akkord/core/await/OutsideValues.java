@@ -10,15 +10,11 @@ import io.akkord.core.packed.LayoutHeader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Encodes what a program gives to graphs beside their tasks. Each throws as a submission does for what cannot travel. */
 public final class OutsideValues {
 
     private static final int HASH_BYTES = 16;
-
-    private static final String FORGETTABLE = "~no key";
 
     private OutsideValues() {}
 
@@ -37,17 +33,6 @@ public final class OutsideValues {
                 .text(Awaited.Signal.requireName(name))
                 .text(key)
                 .toBytes());
-    }
-
-    /** Adds to the types of a signal that its graph may forget its id. No wait asks for that type, so earlier releases ignore it. */
-    public static List<String> forgettable(List<String> types) {
-        return types.isEmpty()
-                ? types
-                : Stream.concat(types.stream(), Stream.of(FORGETTABLE)).toList();
-    }
-
-    static boolean isForgettable(List<String> types) {
-        return types.contains(FORGETTABLE);
     }
 
     public static byte[] scattered(Object value, ValueEncoder encoder) {

@@ -123,6 +123,16 @@ public final class WaitTable {
         return signalIds.contains(signalId);
     }
 
+    /** Refuses a signal with an unknown id if it may repeat one that was delivered and forgotten. */
+    public Optional<String> refusalOfRepetition(List<String> types, long wallMillis) {
+        long age = SignalTries.ageOf(types);
+        return age >= 0 && signalIds.mayHaveForgotten(wallMillis - age)
+                ? Optional.of("the request has had no answer for " + age / 1000
+                        + " s, and the graph no longer knows whether it was delivered, so it was not delivered again;"
+                        + " check the workflow's state, and give an idempotency key to make repetitions safe")
+                : Optional.empty();
+    }
+
     public int untakenSignals() {
         return untaken;
     }
@@ -180,7 +190,7 @@ public final class WaitTable {
 
     /** A further run need not remember this signal for ever, if its sender has said so by its types. */
     public void mayForget(long id, List<String> types, long wallMillis) {
-        if (OutsideValues.isForgettable(types)) {
+        if (SignalTries.isForgettable(types)) {
             signalIds.mayForget(id, wallMillis);
         }
     }

@@ -13,6 +13,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.core.await.OutsideValues;
+import io.akkord.core.await.SignalTries;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -22,7 +23,6 @@ import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -40,12 +40,16 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
         long id = key.map(given -> OutsideValues.signalId(name, given)).orElseGet(gateway.runtime()::unique);
         submitter.beginning(graph.value()).ifPresent(gateway.runtime()::await);
         byte[] bytes = OutsideValues.signal(name, value, encoder);
-        send(graph, id, name, typesOf(value, key), bytes);
+        send(
+                graph,
+                id,
+                name,
+                triesOf(value, key.map(GeneratedKeys::isForgettable).orElse(true)),
+                bytes);
     }
 
-    private static List<String> typesOf(Object value, Optional<String> key) {
-        List<String> types = Supertypes.of(value);
-        return key.map(GeneratedKeys::isForgettable).orElse(true) ? OutsideValues.forgettable(types) : types;
+    private SignalTries triesOf(Object value, boolean isForgettable) {
+        return new SignalTries(Supertypes.of(value), isForgettable, gateway.runtime()::nanos);
     }
 
     void signalWithStart(GraphId graph, Task<?> workflow, String key, String name, Object value, ValueEncoder encoder) {
@@ -66,10 +70,10 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                     + (bytes.length + tasks.length) + " bytes, and the limit is " + MOST_STARTING_BYTES
                     + "; keep large values elsewhere, and send a reference to them");
         }
-        List<String> types = typesOf(value, Optional.of(key));
+        SignalTries tries = triesOf(value, GeneratedKeys.isForgettable(key));
         Function<Boolean, ClientReply> request = hasStarted -> gateway.finish(gateway.ask(
                 graph.value(),
-                client -> new GraphCommand.SignalWithStart(id, name, types, bytes, tasks, hasStarted, client)));
+                client -> new GraphCommand.SignalWithStart(id, name, tries.next(), bytes, tasks, hasStarted, client)));
         ClientReply reply = request.apply(false);
 
         if (reply instanceof ClientReply.Deleted) {
@@ -101,19 +105,19 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
         byte[] encoded = OutsideValues.scattered(value, encoder);
         GraphId id = OutsideValues.scatteredAs(encoded);
         if (StandingGraphs.openScattered(session, id)) {
-            send(id, SCATTERING, StandingGraphs.VALUE, Supertypes.of(value), encoded);
+            send(id, SCATTERING, StandingGraphs.VALUE, triesOf(value, false), encoded);
         }
         return Task.of(id, StandingGraphs.VALUE);
     }
 
-    private void send(GraphId graph, long id, String name, List<String> types, byte[] bytes) {
+    private void send(GraphId graph, long id, String name, SignalTries tries, byte[] bytes) {
         Submitter.Encoded encoded = Submitter.Encoded.of(bytes);
         GraphStatus status = gateway.finish(submitter.send(
                 graph.value(),
                 (index, part, client) -> new GraphCommand.SignalPart(id, index, part, client),
                 encoded,
                 (last, client) -> new GraphCommand.SendSignal(
-                        id, name, types, encoded.parts().size(), encoded.digest(), last, client)));
+                        id, name, tries.next(), encoded.parts().size(), encoded.digest(), last, client)));
         if (status.epoch() == 0) {
             throw ResultFetcher.unknown(graph);
         }

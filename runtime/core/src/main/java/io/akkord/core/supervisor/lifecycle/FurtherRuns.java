@@ -79,8 +79,11 @@ final class FurtherRuns {
         if (!isSupported()) {
             refuse(request, ClusterFeature.FURTHER_RUNS.refusal());
         } else if (state.isSubmitted() || state.isEnded()) {
-            Optional<String> refusal =
-                    state.waits().hasReceived(request.id()) ? Optional.empty() : RequestedRun.refusal(state, request);
+            Optional<String> refusal = state.waits().hasReceived(request.id())
+                    ? Optional.empty()
+                    : state.waits()
+                            .refusalOfRepetition(request.types(), graph.wallMillis())
+                            .or(() -> RequestedRun.refusal(state, request));
             refusal.ifPresentOrElse(why -> refuse(request, why), () -> accept(request));
 
         } else {

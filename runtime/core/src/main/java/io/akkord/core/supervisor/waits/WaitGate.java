@@ -162,7 +162,9 @@ public final class WaitGate implements Gate {
         if (!state.isEnded()) {
             advance(signal.wallMillis());
         }
-        Optional<String> refusal = waiters.refusal(state.isEnded(), signal.name(), types);
+        Optional<String> refusal = state.waits()
+                .refusalOfRepetition(types, signal.wallMillis())
+                .or(() -> waiters.refusal(state.isEnded(), signal.name(), types));
         if (refusal.isEmpty()) {
             recorder.record(
                     recorder.supports(ClusterFeature.TYPED_SIGNALS)
