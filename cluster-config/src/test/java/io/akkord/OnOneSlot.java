@@ -48,7 +48,9 @@ abstract class OnOneSlot {
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getName().startsWith("akkord-waiting")) {
                 thread.join(60_000);
-                assertThat(thread.isAlive()).as(thread.getName()).isFalse();
+                assertThat(thread.isAlive())
+                        .as("%s at %s", thread.getName(), List.of(thread.getStackTrace()))
+                        .isFalse();
             }
         }
         BLOCKED.drainPermits();

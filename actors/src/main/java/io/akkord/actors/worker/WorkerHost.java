@@ -418,7 +418,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
 
     /** Whether slots begin nothing any more; what they run goes on. */
     @Override
-    protected boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 

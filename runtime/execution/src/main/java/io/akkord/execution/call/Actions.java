@@ -134,12 +134,13 @@ record Actions(Caller caller, OwnGraph graph) {
     }
 
     /** An action without an answer may have happened, so the body must not see it fail. */
-    private static void repeatUntilAnswered(Runnable action) {
+    private void repeatUntilAnswered(Runnable action) {
         while (true) {
             try {
                 action.run();
                 return;
             } catch (ClusterUnavailableException unanswered) {
+                graph.unwindIfClosed();
                 pause();
             }
         }

@@ -36,6 +36,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** What a body needs of its worker. */
     public interface Worker {
+        boolean isClosed();
 
         /** The session for all that lies outside its graph. */
         Session outerSession(TaskRow row);
@@ -211,6 +212,14 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private ToSupervisor.Called message(Call call) {
         return new ToSupervisor.Called(call.id(), row.attempt(), call.tasks());
+    }
+
+    @Override
+    public void unwindIfClosed() {
+        if (worker.isClosed()) {
+            unwound = Suspension.abandoned().orElseThrow();
+        }
+        requireNotUnwound();
     }
 
     private void requireNotUnwound() {

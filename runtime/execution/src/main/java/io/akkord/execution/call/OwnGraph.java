@@ -50,6 +50,9 @@ public interface OwnGraph {
         return false;
     }
 
+    /** Ends the body without an outcome if its worker has closed, because no answer can come any more. */
+    default void unwindIfClosed() {}
+
     default Instant now() {
         return Instant.now();
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -24,11 +25,17 @@ public final class StoreWaits {
     /** Each call has a key of its own, because the tasks of an inline session share a thread. */
     private final Map<Object, Wait> waits = new LinkedHashMap<>();
 
+    private final BooleanSupplier isClosed;
+
+    public StoreWaits(BooleanSupplier isClosed) {
+        this.isClosed = isClosed;
+    }
+
     /**
      * Repeats an access with back-off for as long as it throws a {@link StoreAwayException}.
      *
      * @param graph the graph whose status shows the wait, or an empty string
-     * @throws CancellationException if the thread is interrupted
+     * @throws CancellationException if the thread is interrupted or the worker has closed
      */
     public <T> T repeat(String graph, Supplier<T> access) {
         Object call = new Object();
@@ -40,6 +47,9 @@ public final class StoreWaits {
                     note(call, graph, away);
                 }
                 Surroundings.sleep(Duration.ofMillis(pause));
+                if (isClosed.getAsBoolean()) {
+                    throw new CancellationException("the worker has closed while waiting for the checkpoint store");
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

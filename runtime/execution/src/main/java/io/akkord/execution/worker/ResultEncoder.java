@@ -143,6 +143,9 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         SupervisorLinks.Probe probe = new SupervisorLinks.Probe();
         try {
             while (!worker.links().isAnswered(task.graphId(), probe) && !task.isGone()) {
+                if (worker.isClosed()) {
+                    throw new CancellationException("the worker has closed while waiting for the supervisor");
+                }
                 worker.sendNews();
                 Surroundings.sleep(Links.TICK);
             }

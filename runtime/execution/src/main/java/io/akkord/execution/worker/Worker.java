@@ -37,7 +37,7 @@ public abstract class Worker implements CallingBody.Worker {
     private final WorkerCode code;
     private final ValueCodec codec;
     private final LeaseTimes leases;
-    private final StoreWaits storeWaits = new StoreWaits();
+    private final StoreWaits storeWaits = new StoreWaits(this::isClosed);
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();
 
@@ -78,7 +78,8 @@ public abstract class Worker implements CallingBody.Worker {
 
     protected abstract Duration interruptGrace();
 
-    protected abstract boolean isClosed();
+    @Override
+    public abstract boolean isClosed();
 
     /** Sends what the core has to say. The caller does not hold the lock. */
     protected abstract void sendNews();

@@ -238,7 +238,7 @@ public final class InlineWorker extends Worker implements AutoCloseable {
     }
 
     @Override
-    protected boolean isClosed() {
+    public boolean isClosed() {
         return !process.isAlive();
     }
 

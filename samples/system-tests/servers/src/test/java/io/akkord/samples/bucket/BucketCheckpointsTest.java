@@ -205,7 +205,7 @@ class BucketCheckpointsTest {
             server.kill();
             AWAY.countDown();
             CompletableFuture<Optional<byte[]>> read = new CompletableFuture<>();
-            new Thread(() -> read.complete(new StoreWaits().repeat("", () -> store.read(GRAPH, 1)))).start();
+            new Thread(() -> read.complete(new StoreWaits(() -> false).repeat("", () -> store.read(GRAPH, 1)))).start();
 
             assertThat(Results.await(small.result())).isEqualTo(bytes(3));
             assertThatThrownBy(() -> store.read(GRAPH, 1)).isInstanceOf(StoreAwayException.class);
