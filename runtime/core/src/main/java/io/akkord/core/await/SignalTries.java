@@ -2,7 +2,6 @@ package io.akkord.core.await;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,7 +33,7 @@ public final class SignalTries {
         List<String> marked = new ArrayList<>(types);
         marked.add(FORGETTABLE);
         if (hasTried) {
-            marked.add(AGE + TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - firstTry));
+            marked.add(AGE + (nanos.getAsLong() - firstTry) / 1_000_000);
         } else {
             hasTried = true;
             firstTry = nanos.getAsLong();
