@@ -79,6 +79,20 @@ class SignalRacesTest extends OnVirtualCluster {
         assertThat(race.await()).isEqualTo("late");
     }
 
+    @Workflow("test-two-functions")
+    static String raceTwoFunctions() {
+        Task<Integer> number = Task.awaiting("number", Integer.class);
+        return inside(Task.first(number.map(SignalRacesTest::convertSlowly), number.map(any -> "fast")));
+    }
+
+    @Test
+    void ofTwoFunctionsOfOneSignalTheFasterWins() {
+        GraphHandle<String> race = akkord.submit("race", Task.call(SignalRacesTest::raceTwoFunctions));
+        akkord.signal("race", "number", 1);
+
+        assertThat(race.await()).isEqualTo("fast");
+    }
+
     @Test
     void outsideOfADeclaredWorkflowALaterSignalInterruptsAComputation() {
         GraphHandle<String> race = akkord.submit("race", Task.first(number(), exit()));

@@ -12,14 +12,15 @@ import java.util.List;
  */
 record SignalRaces(GraphView state) {
 
-    /** Returns the contestants that have a signal, the oldest first. */
+    /** Returns the contestants that have a signal, the oldest first, or none unless several signals compete. */
     List<Integer> signalled(int race) {
-        return state.inputs(race)
+        List<Integer> contestants = state.inputs(race)
                 .filter(input -> input >= 0 && state.halt(input) == 0 && !state.grows(input))
                 .filter(input -> state.waits().holdsSignal(sourceOf(input)))
                 .boxed()
                 .sorted(Comparator.comparingLong(input -> state.waits().arrivalOf(sourceOf(input))))
                 .toList();
+        return contestants.stream().map(this::sourceOf).distinct().count() > 1 ? contestants : List.of();
     }
 
     /** Returns the late tasks that read a conversion of the signal which this task holds. */
