@@ -43,7 +43,7 @@ final class FaultyRun {
 
     FaultyRun(Scenario scenario, World.Options options) {
         SimRandom dice = new SimRandom(scenario.plan().seed());
-        this.world = new World(scenario.plan(), tasksOf(scenario, dice.split()), dice, options);
+        this.world = World.alone(scenario.plan(), tasksOf(scenario, dice.split()), dice, options);
     }
 
     private static Tasks tasksOf(Scenario scenario, SimRandom dice) {
@@ -72,11 +72,9 @@ final class FaultyRun {
     }
 
     private void runChecked() {
-        SimCoordinator first = new SimCoordinator(world);
-        world.coordinator(first);
-        first.start();
+        world.cluster().startCoordinator(0);
         for (int i = 0; i < world.plan().cluster().workers(); i++) {
-            world.addWorker();
+            world.cluster().addWorker();
         }
         new SimClient(world).start();
         new SimFaults(world).start();
@@ -105,7 +103,7 @@ final class FaultyRun {
         if (!world.hasEnded() || coordinator == null) {
             return false;
         }
-        SimSupervisor supervisor = coordinator.supervisor();
+        SimSupervisor supervisor = world.supervisor();
         return supervisor == null || supervisor.isIdle();
     }
 
@@ -151,7 +149,7 @@ final class FaultyRun {
     }
 
     Set<Class<?>> messageTypes() {
-        return world.messages();
+        return world.cluster().messages();
     }
 
     long steps() {

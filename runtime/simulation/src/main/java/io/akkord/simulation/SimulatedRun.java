@@ -83,15 +83,13 @@ public final class SimulatedRun {
      * @throws Violation if something that must hold does not
      */
     public RunReport run() {
-        World world = new World(
+        World world = World.alone(
                 plan, new GivenTasks(work), new SimRandom(plan.seed()), World.Options.ORDINARY.traced(traced));
-        SimCoordinator coordinator = new SimCoordinator(world);
-        world.coordinator(coordinator);
-        coordinator.start();
+        SimCoordinator coordinator = world.cluster().startCoordinator(0);
         for (int i = 0; i < plan.cluster().workers(); i++) {
-            world.addWorker();
+            world.cluster().addWorker();
         }
-        submit(coordinator);
+        submit(world, coordinator);
         JournalRules rules = world.journal().rules();
         while (rules.outcome() == null) {
             world.time().step();
@@ -100,7 +98,7 @@ public final class SimulatedRun {
         return report(world);
     }
 
-    private void submit(SimCoordinator coordinator) {
+    private void submit(World world, SimCoordinator coordinator) {
 
         byte[] encoded = SegmentCodec.encode(work.segment());
         List<byte[]> parts = SegmentCodec.parts(encoded, PART_BYTES);
@@ -112,9 +110,10 @@ public final class SimulatedRun {
         };
         int last = parts.size() - 1;
         for (int i = 0; i < last; i++) {
-            coordinator.tell(new GraphCommand.SubmitPart(0, i, parts.get(i), client));
+            coordinator.tell(world, new GraphCommand.SubmitPart(0, i, parts.get(i), client));
         }
         coordinator.tell(
+                world,
                 new GraphCommand.SubmitGraph(parts.size(), digest, plan.options(), false, 0, parts.get(last), client));
     }
 
@@ -145,7 +144,7 @@ public final class SimulatedRun {
                 world.journal().rules().recordedCount(),
                 statistics.lastEnd(),
                 world.time().now(),
-                world.transfers().bytesMoved(),
+                world.cluster().transfers().bytesMoved(),
                 peak,
                 spilled,
                 world.journal().rules().dispatches(),

@@ -4,6 +4,7 @@ import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.check.SimTask.Kind;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class Blame {
     private final Map<Dispatch, Integer> attempts = new HashMap<>();
     private final Map<Integer, String> workers = new HashMap<>();
     private final Tasks tasks;
+    private final BitSet thrown = new BitSet();
     private int blamed;
 
     public Blame(Tasks tasks) {
@@ -29,6 +31,11 @@ public final class Blame {
     /** A body begins. */
     public void begun(String worker, int task, int attempt) {
         begun.add(new Attempt(worker, task, attempt));
+    }
+
+    /** A try has failed, so the task may go back before its next one. */
+    public void threwOnBrokenWorker(int task) {
+        thrown.set(task);
     }
 
     public void accept(GraphEvent event) {
@@ -64,6 +71,7 @@ public final class Blame {
         require(
                 Invariant.STARTED_STAYS,
                 tasks.kind(task) == Kind.FLAKY
+                        || thrown.get(task)
                         || tasks.makesCalls(task)
                         || !begun.contains(new Attempt(id, task, attempt)),
                 () -> "attempt " + attempt + " of task " + task + " is taken back from " + id + ", where it has begun");

@@ -30,6 +30,7 @@ public final class JournalRules {
 
     private final Map<Integer, String> workerIds = new HashMap<>();
 
+    private final Map<Integer, Integer> brokenTries = new HashMap<>();
     private final CallRules calls;
     private final RetryRules retries;
     private final Recomputations recomputations;
@@ -64,6 +65,15 @@ public final class JournalRules {
     /** A worker leaves, and was never told of the graph. */
     public void leftUnheard(String workerId) {
         leftUnheard.add(workerId);
+    }
+
+    /** A task may fail for good once this has happened to all its tries. */
+    public void threwOnBrokenWorker(int task) {
+        brokenTries.merge(task, 1, Integer::sum);
+    }
+
+    public boolean hasMetBrokenWorker() {
+        return !brokenTries.isEmpty();
     }
 
     /** An operator has declared the result of a task lost. */
@@ -263,6 +273,8 @@ public final class JournalRules {
         require(
                 Invariant.NO_TASK_IS_LOST,
                 tasks.mayFail(failure.task())
+                        || brokenTries.getOrDefault(failure.task(), 0)
+                                >= tasks.options(failure.task()).retry().maxTries()
                         || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
                         || cancelledBodies.get(failure.task())

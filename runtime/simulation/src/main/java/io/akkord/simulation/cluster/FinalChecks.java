@@ -119,6 +119,7 @@ public final class FinalChecks {
     private static void checkWhatFailed(World world, GraphState state, JournalRules rules) {
         boolean[] barred = closureOf(world.tasks(), Kind.FAILING);
         boolean others = rules.isImpureResultLost()
+                || rules.hasMetBrokenWorker()
                 || world.tasks().segments().size() > 1
                 || world.tasks().manner(world.tasks().size() - 1).isPresent()
                 || hasAny(world.tasks(), Kind.BRITTLE)

@@ -55,6 +55,11 @@ public class Seams {
         return message;
     }
 
+    /** As {@link #taken(String, ToWorker)}, for a bug that affects only some graphs. */
+    public @Nullable ToWorker taken(String workerId, String graph, ToWorker message) {
+        return taken(workerId, message);
+    }
+
     /** What a worker's core tells the supervisor; null for nothing. */
     public @Nullable ToSupervisor reported(String workerId, ToSupervisor message) {
         return message;
@@ -141,7 +146,7 @@ public class Seams {
     }
 
     /** Whether a worker begins an effect by the last answer about its lease. */
-    public boolean trusts(LeaseTimes leases) {
-        return leases.isCertain(World.GRAPH);
+    public boolean trusts(LeaseTimes leases, String graph) {
+        return leases.isCertain(graph);
     }
 }

@@ -15,40 +15,47 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.time.Timers;
 import io.akkord.simulation.engine.SimRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** Hosts the production {@link Catalogue}. At the oldest cluster version it has no index, and relies on its own history. */
 final class SimCatalogue implements CatalogueHost {
-    private final World world;
+    private final SimCluster cluster;
     private final Timers timers;
-    private final Recipient<GraphCommand> supervisor;
     private final CatalogueState state = new CatalogueState();
     private final Catalogue catalogue;
 
-    SimCatalogue(World world, Timers timers, Recipient<GraphCommand> supervisor) {
-        this.world = world;
+    SimCatalogue(SimCluster cluster, Timers timers) {
+        this.cluster = cluster;
         this.timers = timers;
-        this.supervisor = supervisor;
-        world.journal().catalogueEvents().forEach(state::apply);
-        this.catalogue = new Catalogue(state, world.graphs().policy(), timers, this);
+        cluster.catalogueEvents().forEach(state::apply);
+        this.catalogue = new Catalogue(state, cluster.graphs().policy(), timers, this);
     }
 
     void start() {
-        if (world.version() > ClusterVersion.OLDEST) {
-            GraphView graph = world.journal().replay().view();
+        if (cluster.version() > ClusterVersion.OLDEST) {
+            List<String> open = new ArrayList<>();
             Map<String, CatalogueState.Closed> ended = new LinkedHashMap<>();
-            world.graphs()
+            cluster.graphs()
                     .histories()
                     .forEach((name, millis) ->
                             ended.put(name, new CatalogueState.Closed(GraphStatus.State.COMPLETED.name(), millis)));
-            if (graph.isEnded()) {
-                ended.put(World.GRAPH, new CatalogueState.Closed(String.valueOf(graph.outcome()), graph.endedMillis()));
+            for (World world : cluster.worlds()) {
+                GraphView graph = world.journal().replay().view();
+                if (graph.isEnded()) {
+                    ended.put(
+                            world.name(),
+                            new CatalogueState.Closed(String.valueOf(graph.outcome()), graph.endedMillis()));
+                } else if (graph.isSubmitted()) {
+                    open.add(world.name());
+                }
             }
-            catalogue.load(graph.isSubmitted() && !graph.isEnded() ? List.of(World.GRAPH) : List.of(), ended);
+            catalogue.load(open, ended);
         }
         catalogue.start();
     }
@@ -66,15 +73,16 @@ final class SimCatalogue implements CatalogueHost {
 
     @Override
     public Recipient<CatalogueCommand> address() {
-        return command -> timers.execute(() -> catalogue.handle(world.seams().toCatalogue(command)));
+        return command -> timers.execute(() -> catalogue.handle(cluster.seams().toCatalogue(command)));
     }
 
     @Override
     public void tell(String graph, GraphCommand command) {
-        if (graph.equals(World.GRAPH)) {
-            supervisor.tell(command);
+        if (cluster.hasWorld(graph)) {
+            World world = cluster.world(graph);
+            Optional.ofNullable(world.coordinator()).ifPresent(home -> home.tell(world, command));
         } else if (command instanceof GraphCommand.PruneGraph prune) {
-            world.graphs().prune(graph);
+            cluster.graphs().prune(graph);
             prune.replyTo().tell(new CatalogueCommand.GraphGone(graph));
         } else {
             otherGraphEnded(graph);
@@ -84,9 +92,9 @@ final class SimCatalogue implements CatalogueHost {
     @Override
     public void record(List<CatalogueEvent> events, boolean replacesHistory, Runnable then) {
         if (replacesHistory) {
-            world.journal().catalogueEvents().clear();
+            cluster.catalogueEvents().clear();
         }
-        world.journal().catalogueEvents().addAll(events);
+        cluster.catalogueEvents().addAll(events);
         events.forEach(state::apply);
         then.run();
     }
@@ -94,15 +102,20 @@ final class SimCatalogue implements CatalogueHost {
     /** The answer may be out of date when it arrives. */
     @Override
     public void lookUp(List<GraphId> graphs, Consumer<List<RestingGraph>> then) {
-        List<RestingGraph> found = state.isIndexed() && graphs.contains(World.ID)
-                ? RestingGraph.of(World.ID, world.journal().replay().view()).stream()
-                        .toList()
-                : List.of();
-        timers.after(Duration.ofNanos(world.dice().nanos(20 * SimRandom.MILLI)), () -> then.accept(found));
+        List<RestingGraph> found = graphs.stream()
+                .filter(id -> state.isIndexed() && cluster.hasWorld(id.value()))
+                .flatMap(id -> RestingGraph.of(
+                        id, cluster.world(id.value()).journal().replay().view())
+                        .stream())
+                .toList();
+        timers.after(Duration.ofNanos(cluster.dice().nanos(20 * SimRandom.MILLI)), () -> then.accept(found));
     }
 
     @Override
     public void expireNames(long beforeMillis, int limit, IntConsumer then) {
-        then.accept(world.graphs().expireNames(beforeMillis) + world.journal().expireName(beforeMillis));
+        then.accept(cluster.graphs().expireNames(beforeMillis)
+                + cluster.worlds().stream()
+                        .mapToInt(world -> world.journal().expireName(beforeMillis))
+                        .sum());
     }
 }

@@ -47,7 +47,9 @@ public final class SimClient {
         if (open && world.plan().changesFutures()) {
             futures.start();
         }
-        poll(world.dice().oneOf(100, 1_000, 60_000) * SimRandom.MILLI);
+        if (!world.plan().isSteady()) {
+            poll(world.dice().oneOf(100, 1_000, 60_000) * SimRandom.MILLI);
+        }
         if (world.plan().cancelled()) {
             world.time().after(world.dice().nanos(SimRandom.SECOND), this::cancel);
         }
@@ -66,7 +68,8 @@ public final class SimClient {
     private void load() {
         byte[] encoded = SegmentCodec.encode(world.tasks().segments().get(segment));
         // Only a graph that arrives in one part can run ahead of its first commit.
-        parts = SegmentCodec.parts(encoded, world.plan().isOneProcess() && !open ? encoded.length : PART_BYTES);
+        boolean isWhole = world.plan().isSteady() || (world.plan().isOneProcess() && !open);
+        parts = SegmentCodec.parts(encoded, isWhole ? encoded.length : PART_BYTES);
         digest = SegmentCodec.digest(encoded);
     }
 
@@ -145,7 +148,7 @@ public final class SimClient {
         }
         world.time().after(PATIENCE, this::seal);
         SimSupervisor supervisor =
-                world.runningCoordinator().map(SimCoordinator::supervisor).orElse(null);
+                world.runningCoordinator().map(home -> home.supervisor(world)).orElse(null);
         boolean quiet = supervisor != null
                 && supervisor == watched
                 && world.isSettled()

@@ -5,7 +5,6 @@ import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.simulation.engine.SimRandom;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -14,11 +13,11 @@ import java.util.List;
  */
 final class SimDeaths {
 
-    private final World world;
+    private final SimCluster cluster;
     private final List<WorkerDeath> known = new ArrayList<>();
 
-    SimDeaths(World world) {
-        this.world = world;
+    SimDeaths(SimCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** A worker's process ends while it runs these bodies. By dice of their own if nothing is deadly. */
@@ -27,28 +26,27 @@ final class SimDeaths {
                 worker.id(),
                 "killed",
                 bodies.size(),
-                world.time().wallMillis(),
-                Collections.nCopies(bodies.size(), World.GRAPH),
+                cluster.time().wallMillis(),
+                bodies.stream().map(body -> body.row().graphId()).toList(),
                 bodies.stream().mapToInt(body -> body.row().task()).toArray(),
                 bodies.stream().mapToInt(body -> body.row().attempt()).toArray());
-        SimRandom dice = new SimRandom(world.plan().seed() * 31 + worker.number());
+        SimRandom dice = new SimRandom(cluster.plan().seed() * 31 + worker.number());
         if (!dice.chance(0.1)) {
-            world.time().after(dice.chance(0.5) ? 0 : dice.nanos(2 * SimRandom.SECOND), () -> tell(death));
+            cluster.time().after(dice.chance(0.5) ? 0 : dice.nanos(2 * SimRandom.SECOND), () -> tell(death));
         }
     }
 
     private void tell(WorkerDeath death) {
         known.add(death);
-        SimCoordinator coordinator = world.coordinator();
-        if (coordinator != null) {
+        for (SimCoordinator coordinator : cluster.coordinators().values()) {
             coordinator.happen(() -> coordinator.registry().receive(new DirectoryCommand.FoundDead(List.of(death))));
         }
     }
 
     /** Whether a coordinator can see that the worker's process is gone. */
     boolean isProven(String workerId) {
-        SimWorker worker = world.worker(workerId);
-        return world.plan().troubles().deathsKnown() && worker != null && !worker.isAlive();
+        SimWorker worker = cluster.worker(workerId);
+        return cluster.plan().troubles().deathsKnown() && worker != null && !worker.isAlive();
     }
 
     /** What a coordinator knows by now. */

@@ -24,7 +24,7 @@ public final class SimFaults {
         again(FaultKind.FREEZE, () -> anyWorker(this::freeze));
         again(FaultKind.CUT_OFF, () -> anyWorker(this::cutOff));
         again(FaultKind.SYSTEM_RESTART, () -> anyWorker(this::restartSystem));
-        again(FaultKind.SUPERVISOR_CRASH, this::crashSupervisor);
+        again(FaultKind.SUPERVISOR_CRASH, world::killSupervisor);
         again(FaultKind.COORDINATOR_CRASH, this::crashCoordinator);
         again(FaultKind.EVERYTHING_CRASH, this::crashEverything);
         again(FaultKind.LEAVE, this::leave);
@@ -43,7 +43,7 @@ public final class SimFaults {
         Runnable question = world.requests()::askAnything;
         Runnable nothing = () -> {};
         Runnable crash = dice.<Runnable>oneOf(
-                troubles.has(FaultKind.SUPERVISOR_CRASH) ? this::crashSupervisor : nothing,
+                troubles.has(FaultKind.SUPERVISOR_CRASH) ? world::killSupervisor : nothing,
                 troubles.has(FaultKind.WORKER_CRASH) ? () -> anyWorker(this::crash) : nothing);
         world.time().after(dice.nanos(dice.oneOf(1, 10) * SimRandom.MILLI), () -> dice.oneOf(
                         question, nothing, world.isCalm() ? nothing : crash)
@@ -77,7 +77,7 @@ public final class SimFaults {
     private void crash(SimWorker worker) {
         SimTrace.log(world, () -> worker.id() + " dies");
         worker.die();
-        world.time().after(pause(), world::addWorker);
+        world.time().after(pause(), world.cluster()::addWorker);
     }
 
     /** All of them, or all but one, which stays with what it has. */
@@ -92,7 +92,7 @@ public final class SimFaults {
         if (others && live.stream().noneMatch(SimWorker::isLeaving)) {
             SimWorker worker = dice.oneOf(live);
             SimTrace.log(world, () -> worker.id() + " is told to leave");
-            worker.leave(() -> world.time().after(pause(), world::addWorker));
+            worker.leave(() -> world.time().after(pause(), world.cluster()::addWorker));
         }
     }
 
@@ -131,10 +131,11 @@ public final class SimFaults {
             SimWorker other =
                     dice.oneOf(live.stream().filter(each -> each != one).toList());
             SimTrace.log(world, () -> one.id() + " and " + other.id() + " lose each other");
-            world.partings().part(one, other);
+            world.cluster().partings().part(one.id(), other.id());
             if (dice.chance(0.7)) {
-                world.time().after(dice.nanos(dice.oneOf(2, 20) * SimRandom.SECOND), () -> world.partings()
-                        .join(one, other));
+                world.time().after(dice.nanos(dice.oneOf(2, 20) * SimRandom.SECOND), () -> world.cluster()
+                        .partings()
+                        .join(one.id(), other.id()));
             }
         }
     }
@@ -145,23 +146,13 @@ public final class SimFaults {
         }
     }
 
-    private void crashSupervisor() {
-        SimCoordinator coordinator = world.coordinator();
-        if (coordinator != null) {
-            coordinator.killSupervisor();
-        }
-    }
-
     private void crashCoordinator() {
         SimCoordinator coordinator = world.coordinator();
         if (coordinator != null) {
             coordinator.die();
-            world.coordinator(null);
             world.time().after(pause(), () -> {
-                SimCoordinator next = new SimCoordinator(world);
-                world.coordinator(next);
                 world.wakeUps().disturbed(world.time().wallMillis());
-                next.start();
+                world.cluster().startCoordinator(0);
             });
         }
     }

@@ -2,7 +2,6 @@ package io.akkord.simulation.cluster;
 
 import static io.akkord.simulation.check.Checks.require;
 
-import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.InlineBatch;
@@ -12,6 +11,7 @@ import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.engine.VirtualTime;
+import io.akkord.simulation.scenario.Plan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,20 +29,21 @@ public final class SimJournal {
     private final VirtualTime time;
     private final Seams seams;
     private final boolean keeps;
+    private final boolean hashes;
     /** How many of the events are deleted: each life begins behind them. */
     private int deleted;
 
-    private final List<CatalogueEvent> catalogueEvents = new ArrayList<>();
     private Optional<NameRecord> name = Optional.empty();
     private boolean isPruned;
 
     /** @param watcher sees each fact before the rules do */
-    SimJournal(JournalRules rules, Consumer<GraphEvent> watcher, VirtualTime time, Seams seams, boolean keeps) {
+    SimJournal(JournalRules rules, Consumer<GraphEvent> watcher, VirtualTime time, Seams seams, Plan plan) {
         this.watcher = watcher;
         this.rules = rules;
         this.time = time;
         this.seams = seams;
-        this.keeps = keeps;
+        this.keeps = plan.checksAll() || !plan.isExact();
+        this.hashes = plan.checksAll();
     }
 
     /** Makes the facts of one decision durable, all or none. */
@@ -51,8 +52,10 @@ public final class SimJournal {
         for (GraphEvent event : seams.written(more)) {
             if (keeps) {
                 events.add(event);
-                time.mix(Fingerprint.of(event));
                 cut(event);
+            }
+            if (hashes) {
+                time.mix(Fingerprint.of(event));
             }
             watcher.accept(event);
             rules.accept(event, time.wallMillis());
@@ -94,11 +97,6 @@ public final class SimJournal {
         }
         name = Optional.empty();
         return 1;
-    }
-
-    /** The catalogue's own history. */
-    List<CatalogueEvent> catalogueEvents() {
-        return catalogueEvents;
     }
 
     public int size() {

@@ -10,6 +10,7 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimTimers;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 
 /** Hosts the production {@link LeaseClient} of a worker's actor system. */
@@ -20,30 +21,30 @@ final class SimLeaseHolder implements LeaseHolder, LeaseClient.Port {
     private static final Duration ORPHAN_AFTER = Duration.ofDays(1);
 
     final LeaseClient client;
-    private final World world;
+    private final SimCluster cluster;
     private final SimWorker worker;
     private final LeaseTimes leases;
     private final SimTimers timers;
     private final long incarnation;
     private final AdaptiveTimeout timeout = new AdaptiveTimeout(ORPHAN_AFTER.toNanos());
-    private long coordinatorUid;
+    private final Set<Long> coordinatorUids = new HashSet<>();
 
-    SimLeaseHolder(World world, SimWorker worker, LeaseTimes leases) {
-        this.world = world;
+    SimLeaseHolder(SimCluster cluster, SimWorker worker, LeaseTimes leases) {
+        this.cluster = cluster;
         this.worker = worker;
         this.leases = leases;
         this.incarnation = worker.incarnation();
         this.timers = new SimTimers(
-                world.time(), worker, worker::awakeNanos, !world.plan().isExact());
+                cluster.time(), worker, worker::awakeNanos, !cluster.plan().isExact());
         WorkerInfo info = new WorkerInfo(
                 worker.id(),
                 0,
                 incarnation,
                 "node-of-" + worker.id(),
-                Set.of("worker"),
-                world.plan().cluster().slots(),
-                SimWorker.RESOURCES,
-                world.plan().cluster().memoryBytes(),
+                worker.spec().labels(),
+                worker.spec().slots(),
+                worker.spec().resources(),
+                cluster.plan().cluster().memoryBytes(),
                 "path-" + worker.id(),
                 "host-" + worker.id(),
                 1);
@@ -54,16 +55,16 @@ final class SimLeaseHolder implements LeaseHolder, LeaseClient.Port {
         }
     }
 
-    /** Registers with the coordinator if that is new. */
-    void findCoordinator() {
-        SimCoordinator found = world.coordinator();
-        if (found != null && found.uid() != coordinatorUid && !worker.isCutOff()) {
-            coordinatorUid = found.uid();
-            client.addCoordinator(
-                    SimCoordinator.ADDRESS,
-                    coordinatorUid,
-                    command -> carry(found, () -> found.registry().receive(command)));
-            client.beat();
+    /** Registers with the coordinators that are new. */
+    void findCoordinators() {
+        for (SimCoordinator found : cluster.coordinators().values()) {
+            if (!worker.isCutOff() && coordinatorUids.add(found.uid())) {
+                client.addCoordinator(
+                        found.address(),
+                        found.uid(),
+                        command -> carry(found, () -> found.registry().receive(command)));
+                client.beat();
+            }
         }
     }
 
@@ -74,7 +75,7 @@ final class SimLeaseHolder implements LeaseHolder, LeaseClient.Port {
 
     private void carry(SimProcess to, Runnable delivery) {
         if (!worker.isCutOff()) {
-            world.network().carry(to, delivery);
+            cluster.network().carry(to, delivery);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 /** The places of the one limit that simulated tasks name, given in order by an arbiter that never fails and knows who is dead. */
 final class SimLimit {
 
-    private final World world;
+    private final SimCluster cluster;
     private final List<Place> line = new ArrayList<>();
 
     private final class Place implements Permit {
@@ -54,14 +54,14 @@ final class SimLimit {
         }
     }
 
-    SimLimit(World world) {
-        this.world = world;
+    SimLimit(SimCluster cluster) {
+        this.cluster = cluster;
     }
 
     Permit ask(SimWorker worker, Limit limit) {
         Place place = new Place(worker, limit.size());
         line.add(place);
-        world.time().after(SimRandom.MILLI, () -> beat(place));
+        cluster.time().after(SimRandom.MILLI, () -> beat(place));
         return place;
     }
 
@@ -69,7 +69,7 @@ final class SimLimit {
         grant();
         if (line.contains(place)) {
             place.worker.hostAfter(0, place.worker::askFlush);
-            world.time().after(ArbiterClient.BEAT_MILLIS * SimRandom.MILLI, () -> beat(place));
+            cluster.time().after(ArbiterClient.BEAT_MILLIS * SimRandom.MILLI, () -> beat(place));
         }
     }
 

@@ -20,6 +20,7 @@ import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.store.SimResultStore;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,29 +34,34 @@ public final class SimPort implements WorkerPort {
     /** How long a fetch from somebody who does not answer takes to fail on the average; three times as long at most. */
     private static final long PATIENCE = 2 * SimRandom.SECOND;
 
-    private final World world;
+    private final SimCluster cluster;
     private final SimWorker worker;
     private final SimSlots slots;
     private final SimResultStore results;
-    private final List<OperationSpec> operations = new ArrayList<>();
+    private final Map<String, List<OperationSpec>> operationTables = new HashMap<>();
 
-    SimPort(World world, SimWorker worker) {
-        this.world = world;
+    SimPort(SimCluster cluster, SimWorker worker) {
+        this.cluster = cluster;
         this.worker = worker;
         this.results = new SimResultStore(
-                world.plan().cluster().memoryBytes(), world.plan().inlineLimit());
-        this.slots = new SimSlots(world, worker, this);
+                cluster.plan().cluster().memoryBytes(), cluster.plan().inlineLimit());
+        this.slots = new SimSlots(cluster, worker, this);
     }
 
     public SimResultStore results() {
         return results;
     }
 
-    List<OperationSpec> operations() {
-        return operations;
+    private int key(String graph, int task) {
+        return cluster.world(graph).key(task);
     }
 
-    OperationSpec operation(int row) {
+    List<OperationSpec> operations(String graph) {
+        return operationTables.getOrDefault(graph, List.of());
+    }
+
+    OperationSpec operation(String graph, int row) {
+        List<OperationSpec> operations = operations(graph);
         require(
                 Invariant.TASK_IS_WHOLE,
                 row < operations.size(),
@@ -65,17 +71,17 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public void toSupervisor(String graph, ToSupervisor message) {
-        worker.toSupervisor(message);
+        worker.toSupervisor(graph, message);
     }
 
     @Override
     public boolean hasRoomToSupervisor(String graph) {
-        return worker.hasRoomToSupervisor();
+        return worker.hasRoomToSupervisor(graph);
     }
 
     @Override
     public long nanos() {
-        return world.time().now();
+        return cluster.time().now();
     }
 
     @Override
@@ -90,24 +96,24 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public boolean isCounted(String graph) {
-        return worker.isCounted();
+        return worker.isCounted(graph);
     }
 
     @Override
     public void keep(String graph, int task, @Nullable Object result, long size) {
-        results.put(task, (Value) Objects.requireNonNull(result));
+        results.put(key(graph, task), (Value) Objects.requireNonNull(result));
     }
 
     @Override
     public Permit permit(List<Limit> limits, Precedence precedence) {
-        return world.limit().ask(worker, limits.get(0));
+        return cluster.limit().ask(worker, limits.get(0));
     }
 
     @Override
     public void toPeer(String workerId, ToPeer message) {
         if (message instanceof ToPeer.Push push) {
-            Arrays.stream(push.tasks()).filter(task -> task >= 0).forEach(task -> world.transfers()
-                    .countMessage(world.tasks().bytes(task)));
+            Arrays.stream(push.tasks()).filter(task -> task >= 0).forEach(task -> cluster.transfers()
+                    .countMessage(cluster.world(push.graph()).tasks().bytes(task)));
         }
         worker.peers().send(workerId, message);
     }
@@ -124,6 +130,7 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public long[] defineOperations(String graph, int first, List<OperationSpec> more) {
+        List<OperationSpec> operations = operationTables.computeIfAbsent(graph, any -> new ArrayList<>());
         require(
                 Invariant.TASK_IS_WHOLE,
                 first <= operations.size(),
@@ -133,7 +140,7 @@ public final class SimPort implements WorkerPort {
                 .clear();
         operations.addAll(first, more);
         return more.stream()
-                .mapToLong(spec -> SimCode.present(spec, worker.isUpgraded()))
+                .mapToLong(spec -> SimCode.present(spec, worker.isUpgraded(cluster.world(graph))))
                 .toArray();
     }
 
@@ -159,37 +166,40 @@ public final class SimPort implements WorkerPort {
     /** Over a channel of its own; the answer is a message to the actor that asked, and dies with it. */
     @Override
     public void fetch(String graph, int task, int[] parts, String workerId) {
-        world.time()
-                .after(world.delay(2 * SimRandom.MILLI, world.plan().cluster().latencyNanos()), () -> {
-                    SimWorker peer = world.worker(workerId);
-                    boolean reached = peer != null
-                            && peer.isAlive()
-                            && !peer.isFrozen()
-                            && !world.partings().isBetween(worker, peer)
-                            && !world.network().losesTransfer();
-                    Value found = !reached || peer == null
-                            ? null
-                            : peer.port().results().get(task);
-                    if (found == null || peer == null) {
-                        answer(reached ? SimRandom.MILLI : PATIENCE, graph, task, parts, null);
-                    } else {
-                        transfer(peer, graph, task, parts, found);
-                    }
-                });
+        cluster.time()
+                .after(
+                        cluster.delay(
+                                2 * SimRandom.MILLI, cluster.plan().cluster().latencyNanos()),
+                        () -> {
+                            SimWorker peer = cluster.worker(workerId);
+                            boolean reached = peer != null
+                                    && peer.isAlive()
+                                    && !peer.isFrozen()
+                                    && !cluster.partings().isBetween(worker.id(), workerId)
+                                    && !cluster.network().losesTransfer();
+                            Value found = !reached || peer == null
+                                    ? null
+                                    : peer.port().results().get(key(graph, task));
+                            if (found == null || peer == null) {
+                                answer(reached ? SimRandom.MILLI : PATIENCE, graph, task, parts, null);
+                            } else {
+                                transfer(peer, graph, task, parts, found);
+                            }
+                        });
     }
 
     private void transfer(SimWorker peer, String graph, int task, int[] parts, Value found) {
         long bytes = parts.length == 0
                 ? found.bytes()
-                : parts.length * part(task, found, 0).bytes();
-        world.transfers().begin(peer.number(), worker.number(), bytes, () -> {
+                : parts.length * part(graph, task, found, 0).bytes();
+        cluster.transfers().begin(peer.number(), worker.number(), bytes, () -> {
             boolean whole = peer.isAlive();
             answer(whole ? SimRandom.MILLI : PATIENCE, graph, task, parts, whole ? found : null);
         });
     }
 
     private void answer(long mean, String graph, int task, int[] parts, @Nullable Value found) {
-        long nanos = Math.min(world.delay(mean, world.plan().cluster().latencyNanos()), 3 * PATIENCE);
+        long nanos = Math.min(cluster.delay(mean, cluster.plan().cluster().latencyNanos()), 3 * PATIENCE);
         worker.actorAfter(nanos, () -> fetched(graph, task, parts, found));
     }
 
@@ -197,61 +207,71 @@ public final class SimPort implements WorkerPort {
         if (found == null) {
             worker.core().unavailable(graph, task);
         } else if (parts.length > 0) {
-            Arrays.stream(parts).forEach(part -> results.putPart(task, part, part(task, found, part)));
+            Arrays.stream(parts)
+                    .forEach(part -> results.putPart(key(graph, task), part, part(graph, task, found, part)));
             worker.core().partsArrived(graph, task, parts);
         } else {
-            results.put(task, found);
+            results.put(key(graph, task), found);
             worker.core().arrived(graph, task, found.bytes());
         }
     }
 
     @Override
     public void readCheckpoint(String graph, int task, int[] parts) {
-        answer(2 * SimRandom.MILLI, graph, task, parts, world.checkpoints().load(task));
+        answer(
+                2 * SimRandom.MILLI,
+                graph,
+                task,
+                parts,
+                cluster.world(graph).checkpoints().load(task));
     }
 
     @Override
     public void store(String graph, int task, byte[] value) {
-        results.put(task, new Value(Value.number(value), world.tasks().bytes(task)));
+        results.put(
+                key(graph, task),
+                new Value(Value.number(value), cluster.world(graph).tasks().bytes(task)));
     }
 
     @Override
     public byte @Nullable [] smallResult(String graph, int task) {
-        Value found = results.get(task);
-        return found == null || found.bytes() > world.plan().inlineLimit()
+        Value found = results.get(key(graph, task));
+        return found == null || found.bytes() > cluster.plan().inlineLimit()
                 ? null
-                : found.encode(world.tasks().encodedBytes(task));
+                : found.encode(cluster.world(graph).tasks().encodedBytes(task));
     }
 
     @Override
     public void release(String graph, int[] tasks) {
         for (int task : tasks) {
-            results.remove(task);
+            results.remove(key(graph, task));
         }
     }
 
     @Override
     public void releasePart(String graph, int task, int part) {
-        results.removePart(task, part);
+        results.removePart(key(graph, task), part);
     }
 
     /** What a body finds of a part, or of the {@link PartColumn#WHOLE}. */
     @Nullable
-    Value read(int task, int part) {
-        Value whole = results.get(task);
-        return whole == null ? results.getPart(task, part) : part(task, whole, part);
+    Value read(String graph, int task, int part) {
+        Value whole = results.get(key(graph, task));
+        return whole == null ? results.getPart(key(graph, task), part) : part(graph, task, whole, part);
     }
 
-    Value part(int task, Value whole, int part) {
+    Value part(String graph, int task, Value whole, int part) {
         return part == PartColumn.WHOLE
                 ? whole
-                : whole.part(PartColumn.index(part), world.tasks().partCount(task));
+                : whole.part(
+                        PartColumn.index(part), cluster.world(graph).tasks().partCount(task));
     }
 
     @Override
     public void dropGraph(String graph) {
-        results.clear();
-        operations.clear();
+        World world = cluster.world(graph);
+        results.clear(world.key(0), world.key(world.tasks().size()));
+        operationTables.remove(graph);
     }
 
     @Override

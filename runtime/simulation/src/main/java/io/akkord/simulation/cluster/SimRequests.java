@@ -26,7 +26,7 @@ public final class SimRequests {
 
     /** The command is lost unless a coordinator is running. */
     void tell(GraphCommand command) {
-        world.runningCoordinator().ifPresent(coordinator -> coordinator.tell(command));
+        world.runningCoordinator().ifPresent(coordinator -> coordinator.tell(world, command));
     }
 
     public void ask(Function<Recipient<ClientReply>, GraphCommand> request) {
@@ -52,7 +52,7 @@ public final class SimRequests {
     /** Lets somebody look at the graph and send a command before anything changes. */
     void ifIdle(Consumer<SimSupervisor> action) {
         world.runningCoordinator()
-                .map(SimCoordinator::supervisor)
+                .map(home -> home.supervisor(world))
                 .filter(SimSupervisor::isIdle)
                 .ifPresent(action);
     }

@@ -15,6 +15,7 @@ import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.workflow.Ending;
 import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
@@ -36,8 +37,9 @@ final class SimSlots {
         final TaskRow row;
         final long number;
         final long nanos;
-        final long since = world.time().now();
+        final long since = cluster.time().now();
         final Bundle.@Nullable Share share;
+        final boolean throwsAtOnce = isBroken;
         boolean stopped;
         boolean awaitsStore;
 
@@ -54,25 +56,39 @@ final class SimSlots {
         }
     }
 
-    private final World world;
+    private final SimCluster cluster;
     private final SimWorker worker;
     private final SimPort port;
     private final List<Body> bodies = new ArrayList<>();
 
     private final SlotChecks checks;
     private int busy;
+    private int slowness = 1;
+    private boolean isBroken;
 
-    SimSlots(World world, SimWorker worker, SimPort port) {
-        this.world = world;
+    SimSlots(SimCluster cluster, SimWorker worker, SimPort port) {
+        this.cluster = cluster;
         this.worker = worker;
         this.port = port;
-        this.checks = new SlotChecks(world, worker, port);
+        this.checks = new SlotChecks(cluster, worker, port);
+    }
+
+    void slowDown(int factor) {
+        slowness = factor;
+    }
+
+    void breakDown() {
+        isBroken = true;
+    }
+
+    private World worldOf(TaskRow row) {
+        return cluster.world(row.graphId());
     }
 
     /** Each free slot takes what is next. */
     void fill() {
-        while (busy < world.plan().cluster().slots()) {
-            Bundle.Share share = world.plan().bundles() ? worker.core().join(Long.MAX_VALUE, 1) : null;
+        while (busy < worker.spec().slots()) {
+            Bundle.Share share = cluster.plan().bundles() ? worker.core().join(Long.MAX_VALUE, 1) : null;
             TaskRow row = share == null ? worker.core().take() : share.present();
             if (row == null) {
                 return;
@@ -83,7 +99,7 @@ final class SimSlots {
 
     private void give(TaskRow row, Bundle.@Nullable Share share) {
         checks.given(row);
-        for (TaskRow given : world.seams().given(row)) {
+        for (TaskRow given : cluster.seams().given(row)) {
             busy++;
             begin(given, share);
         }
@@ -96,9 +112,9 @@ final class SimSlots {
             busy--;
             give(next, share);
         } else if (looks > 0 && !share.isOver()) {
-            worker.hostAfter(world.delay(20 * SimRandom.MICRO, 0), () -> goOn(share, looks - 1));
+            worker.hostAfter(cluster.delay(20 * SimRandom.MICRO, 0), () -> goOn(share, looks - 1));
         } else {
-            worker.hostAfter(world.delay(5 * SimRandom.MICRO, 0), () -> {
+            worker.hostAfter(cluster.delay(5 * SimRandom.MICRO, 0), () -> {
                 worker.core().left(share);
                 busy--;
                 fill();
@@ -116,7 +132,7 @@ final class SimSlots {
     List<RunningBody> running(long leastMicros) {
         List<RunningBody> running = new ArrayList<>();
         for (Body body : bodies) {
-            long micros = (world.time().now() - body.since) / SimRandom.MICRO;
+            long micros = (cluster.time().now() - body.since) / SimRandom.MICRO;
             if (micros >= leastMicros) {
                 running.add(new RunningBody(body.row, micros));
             }
@@ -141,12 +157,13 @@ final class SimSlots {
     }
 
     private void begin(TaskRow row, Bundle.@Nullable Share share) {
+        World world = worldOf(row);
         int task = row.task();
         boolean impure = world.tasks().kind(task).isImpure();
         WorkflowRules workflow = world.workflow();
         long number = workflow != null
                 ? 0
-                : Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
+                : Value.begin(world.tasks(), task, impure ? cluster.dice().bits() | 1 : 0);
         int[] read = row.inputs();
         BodyWait waited = row.waited;
         if (waited != null) {
@@ -166,60 +183,61 @@ final class SimSlots {
             int input = read[i];
             int part = waited == null ? row.part(i) : PartColumn.WHOLE;
             Object bundled = share == null ? Bundle.ABSENT : share.input(input);
-            Value found = bundled == Bundle.ABSENT ? port.read(input, part) : (Value) bundled;
+            Value found = bundled == Bundle.ABSENT ? port.read(world.name(), input, part) : (Value) bundled;
             if (found == null) {
                 inputGone(row, input);
                 return;
             }
-            number = workflow != null ? 0 : Value.mix(number, checked(task, input, part, found));
+            number = workflow != null ? 0 : Value.mix(number, checked(world, task, input, part, found));
         }
         checks.begins(row, this::running);
         world.held().begins(row, read);
         if (workflow != null) {
-            number = workflow.begin(row, world.time().wallMillis());
+            number = workflow.begin(row, cluster.time().wallMillis());
         }
-        Body body = new Body(row, share, number, duration(task));
+        Body body = new Body(row, share, number, isBroken ? 0 : slowness * duration(world, task));
         bodies.add(body);
-        if (!world.plan().isExact()) {
+        if (!cluster.plan().isExact()) {
             world.blame().begun(worker.id(), task, row.attempt());
         }
         world.statistics().started(task, worker.number());
+        cluster.observer().began(worker.number(), row);
         worker.after(body.nanos, body);
     }
 
     /** The number of the whole input. */
-    private long checked(int task, int input, int part, Value found) {
+    private long checked(World world, int task, int input, int part, Value found) {
         Value expected = new Value(world.oracle().expected(input), 0);
         require(
                 Invariant.RESULT_IS_RIGHT,
-                found.number() == port.part(input, expected, part).number(),
+                found.number() == port.part(world.name(), input, expected, part).number(),
                 () -> "task " + task + " reads a wrong result of " + input);
         return expected.number();
     }
 
     /** Where stragglers are copied there are some: one body in twenty takes twenty times as long, up to five seconds. */
-    private long duration(int task) {
+    private long duration(World world, int task) {
         long most = world.tasks().runNanos(task);
-        if (world.plan().isExact()) {
+        if (cluster.plan().pace() != Plan.Pace.LIVELY) {
             return most;
         }
-        long usual = most / 2 + world.dice().nanos(most / 2);
+        long usual = most / 2 + cluster.dice().nanos(most / 2);
         boolean straggles =
-                world.plan().options().speculation() > 0 && world.dice().chance(0.05);
+                cluster.plan().options().speculation() > 0 && cluster.dice().chance(0.05);
         return straggles ? Math.max(usual, Math.min(20 * usual, 5 * SimRandom.SECOND)) : usual;
     }
 
     private void inputGone(TaskRow row, int input) {
         require(
                 Invariant.RESULT_IS_HELD,
-                world.resultsMayVanish(),
+                worldOf(row).resultsMayVanish(),
                 () -> "task " + row.task() + " starts without its input " + input);
         finish(() -> worker.core().inputGone(row, input));
     }
 
     /** The shell is told a little later than the slot is free. */
     private void finish(Runnable tell) {
-        worker.hostAfter(world.delay(50 * SimRandom.MICRO, 0), tell);
+        worker.hostAfter(cluster.delay(50 * SimRandom.MICRO, 0), tell);
         worker.hostAfter(0, () -> {
             busy--;
             fill();
@@ -228,19 +246,20 @@ final class SimSlots {
 
     /** Another process takes its place after a while, under another name. */
     private void kill() {
-        SimTrace.log(world, () -> worker.id() + " is killed by its task");
+        SimTrace.log(cluster, () -> worker.id() + " is killed by its task");
         worker.die();
-        world.time().after(world.dice().nanos(SimRandom.SECOND), world::addWorker);
+        cluster.time().after(cluster.dice().nanos(SimRandom.SECOND), cluster::addWorker);
     }
 
     private void end(Body body) {
+        World world = worldOf(body.row);
         if (world.tasks().kind(body.row.task()) == Kind.DEADLY) {
             kill();
             return;
         }
         body.awaitsStore = !body.stopped
                 && body.row.mustBeDurable()
-                && world.checkpoints().refusesWritesAt(world.time().now());
+                && world.checkpoints().refusesWritesAt(cluster.time().now());
         if (body.awaitsStore) {
             worker.after(100 * SimRandom.MILLI, body);
             return;
@@ -254,7 +273,8 @@ final class SimSlots {
         Ending ending = ending(body, kind);
         BodyWait wait = ending.waits();
         Failure failure = ending.failure();
-        if (body.stopped && world.dice().chance(0.5)) {
+        cluster.observer().ended(worker.number(), row, failure != null);
+        if (body.stopped && cluster.dice().chance(0.5)) {
             finish(() -> worker.core().failed(row, port.failure(row, "interrupted"), true));
         } else if (wait != null) {
             finish(() -> worker.core().waits(row, wait));
@@ -268,8 +288,8 @@ final class SimSlots {
                 goOn(body.share, LOOKS);
                 return;
             }
-            port.results().put(row.task(), value);
-            if (world.plan().isExact()) {
+            port.results().put(world.key(row.task()), value);
+            if (cluster.plan().isExact()) {
                 busy--;
                 succeed(row, outcome);
                 worker.askFlush();
@@ -282,7 +302,7 @@ final class SimSlots {
     /** The slot goes on by itself with what is ready, if it may; now and then it leaves that to the worker. */
     private void succeed(TaskRow row, Outcome outcome) {
         worker.core().succeeded(row, outcome);
-        boolean goesOn = world.plan().isExact() || world.dice().chance(0.7);
+        boolean goesOn = cluster.plan().isExact() || cluster.dice().chance(0.7);
         TaskRow next = goesOn ? worker.core().takeNext() : null;
         if (next != null) {
             give(next, null);
@@ -291,10 +311,16 @@ final class SimSlots {
 
     private Ending ending(Body body, Kind kind) {
         TaskRow row = body.row;
+        World world = worldOf(row);
+        if (body.throwsAtOnce) {
+            world.journal().rules().threwOnBrokenWorker(row.task());
+            world.blame().threwOnBrokenWorker(row.task());
+            return Ending.failing(port.failure(row, "a broken worker failed"), true);
+        }
         WorkflowRules workflow = world.workflow();
         if (workflow != null) {
             return workflow.end(
-                    row, worker.isUpgraded(), message -> worker.core().tells(row, message));
+                    row, worker.isUpgraded(world), message -> worker.core().tells(row, message));
         }
         BodyWait wait = SimWait.next(world, worker, row, body.number);
         if (wait != null) {
@@ -307,6 +333,7 @@ final class SimSlots {
     }
 
     private Value value(Body body, Kind kind) {
+        World world = worldOf(body.row);
         int task = body.row.task();
         Value value = new Value(body.number, world.tasks().bytes(task));
         if (kind.isImpure()) {
@@ -317,16 +344,17 @@ final class SimSlots {
     }
 
     private Outcome outcome(Body body, Value value) {
+        World world = worldOf(body.row);
         TaskRow row = body.row;
         int task = row.task();
         byte[] growth = world.tasks().growth(task);
-        boolean inline = growth.length > 0 || value.bytes() <= world.plan().inlineLimit();
+        boolean inline = growth.length > 0 || value.bytes() <= cluster.plan().inlineLimit();
         byte place = inline ? Completions.INLINE : row.mustBeDurable() ? Completions.CHECKPOINT : Completions.HELD;
         if (place == Completions.CHECKPOINT) {
             world.checkpoints().write(task, value);
         }
         return new Outcome(
-                world.time().wallMillis() * 1000,
+                cluster.time().wallMillis() * 1000,
                 (int) Math.min(body.nanos / SimRandom.MICRO, Integer.MAX_VALUE),
                 0,
                 value.bytes(),

@@ -53,8 +53,8 @@ final class SimStorage implements GraphHistory, GraphFiles, HeldEvents {
     /** Returns what remains of a graph that is pruned now. The values of its outputs are left out. */
     Optional<NameRecord> nameOf(GraphView state) {
         return NameRecord.isDue(
-                        World.ID, state, world.graphs().policy(), world.time().wallMillis())
-                ? Optional.of(NameRecord.draft(World.ID, state).withoutValues())
+                        world.id(), state, world.graphs().policy(), world.time().wallMillis())
+                ? Optional.of(NameRecord.draft(world.id(), state).withoutValues())
                 : Optional.empty();
     }
 
@@ -66,9 +66,9 @@ final class SimStorage implements GraphHistory, GraphFiles, HeldEvents {
     @Override
     public Optional<StoreAnswer<GraphId>> setAside(Consumer<StoreAnswer<GraphId>> later) {
         if (world.plan().isExact() || world.dice().chance(0.7)) {
-            return Optional.of(new StoreAnswer.Done<>(World.ID));
+            return Optional.of(new StoreAnswer.Done<>(world.id()));
         }
-        answerLater(World.ID, later);
+        answerLater(world.id(), later);
         return Optional.empty();
     }
 

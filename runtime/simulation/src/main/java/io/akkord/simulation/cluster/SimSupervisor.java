@@ -30,6 +30,18 @@ import java.util.stream.Stream;
 
 /** Hosts one production {@link Supervisor}, and commits its events to the simulated journal. */
 public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Owner {
+    /** The address of one life of a graph's supervisor. */
+    final class Address implements Recipient<GraphCommand> {
+        World world() {
+            return world;
+        }
+
+        @Override
+        public void tell(GraphCommand command) {
+            tellLater(command);
+        }
+    }
+
     private final World world;
     private final SimCoordinator home;
     private final GraphState state;
@@ -37,7 +49,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
     private final SupervisorMailbox mailbox;
     private final SimWorkerAccess workers;
     private final SimStorage storage;
-    private final Recipient<GraphCommand> self = this::tellLater;
+    private final Recipient<GraphCommand> self = new Address();
     private final Supervisor supervisor;
     private List<GraphEvent> lastCommit = List.of();
     private long committedEvent;
@@ -64,7 +76,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         this.mailbox = new SupervisorMailbox(process, this);
         this.workers = new SimWorkerAccess(world, home, mailbox);
         this.storage = new SimStorage(world, process);
-        this.supervisor = new Supervisor(World.ID, state, this);
+        this.supervisor = new Supervisor(world.id(), state, this);
         world.lifeBegins();
         mailbox.start(supervisor);
     }
@@ -120,7 +132,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         }
         events.forEach(world.code()::accept);
         if (!world.isCalm() && world.dice().chance(world.plan().troubles().crashAtCommit())) {
-            home.killSupervisor();
+            home.killSupervisor(world);
             return;
         }
         process.later(world.delay(100 * SimRandom.MICRO, 0), () -> {
@@ -154,7 +166,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
             }
             world.journal().prune(pruning.get().events(), name);
         }
-        request.replyTo().tell(new CatalogueCommand.GraphGone(World.GRAPH));
+        request.replyTo().tell(new CatalogueCommand.GraphGone(world.name()));
         mailbox.stop();
         return true;
     }
@@ -168,7 +180,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
                 && world.plan().checksAll()) {
             StateChecks.checkReplay(world, state);
         }
-        home.supervisorStopped(hasCrashed ? List.of() : unhandled);
+        home.supervisorStopped(world, hasCrashed ? List.of() : unhandled);
     }
 
     @Override
@@ -221,7 +233,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
 
     @Override
     public int clusterVersion() {
-        return world.version();
+        return world.cluster().version();
     }
 
     @Override
@@ -241,6 +253,8 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
 
     @Override
     public Recipient<CatalogueCommand> catalogue() {
-        return home.catalogue().address();
+        return command -> world.cluster()
+                .catalogue()
+                .ifPresent(catalogue -> catalogue.address().tell(command));
     }
 }

@@ -9,14 +9,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells what happens, line by line, if somebody wants to know. */
-final class SimTrace {
+public final class SimTrace {
 
     private SimTrace() {}
 
     static void log(World world, Supplier<String> what) {
-        Consumer<String> listener = world.listener();
+        log(world.cluster(), world.name(), what);
+    }
+
+    /** The line names its graph unless that has the cluster to itself. */
+    static void log(SimCluster cluster, String graph, Supplier<String> what) {
+        log(cluster, graph.equals(World.GRAPH) ? what : () -> graph + ": " + what.get());
+    }
+
+    public static void log(SimCluster cluster, Supplier<String> what) {
+        Consumer<String> listener = cluster.options().listener();
         if (listener != null) {
-            listener.accept(world.time().now() / SimRandom.MICRO + " us: " + what.get());
+            listener.accept(cluster.time().now() / SimRandom.MICRO + " us: " + what.get());
         }
     }
 

@@ -11,6 +11,8 @@ import io.akkord.core.worker.link.PeerLinks;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.scenario.Plan;
+import io.akkord.simulation.scenario.WorkerSpec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** A worker's process: the core, slots and results, and the actor system around them, which may start anew. */
 public final class SimWorker extends SimProcess {
 
-    static final Map<String, Integer> RESOURCES = Map.of("memory", 3);
     private static final int TICKS_A_SECOND = 10;
     /** Completions gather over some flushes. */
     private static final int FLUSHES_WITH_A_SILENT_ONE = 4;
 
-    private final World world;
+    private final SimCluster cluster;
     private final int number;
     private final String id;
+    private final WorkerSpec spec;
     private final SimPort port;
     private final WorkerCore core;
     private final boolean upgraded;
@@ -43,27 +45,29 @@ public final class SimWorker extends SimProcess {
     private long ticks;
     private long flushes;
 
-    SimWorker(World world, int number) {
-        super(world.time());
-        this.world = world;
+    SimWorker(SimCluster cluster, int number, WorkerSpec spec) {
+        super(cluster.time());
+        this.cluster = cluster;
         this.number = number;
-        this.upgraded = world.code().isUpgraded();
+        this.spec = spec;
+        this.upgraded = cluster.worlds().stream().anyMatch(world -> world.code().isUpgraded());
         this.id = "worker-" + number;
-        this.port = new SimPort(world, this);
-        this.sleepless = new SleeplessTime(world.time().now(), world.time().wallMillis());
-        this.lease = new SimLeaseHolder(world, this, leases);
-        this.links = new SimWorkerLinks(world, this, epochs, leases);
+        this.port = new SimPort(cluster, this);
+        this.sleepless = new SleeplessTime(cluster.time().now(), cluster.time().wallMillis());
+        this.lease = new SimLeaseHolder(cluster, this, leases);
+        this.links = new SimWorkerLinks(cluster, this, epochs, leases);
         WorkerSettings settings = new WorkerSettings(
-                world.plan().cluster().slots(), RESOURCES, world.plan().unrecordedLimit(), 1 << 20);
-        this.core = new WorkerCore(settings, world.seams().port(port));
+                spec.slots(), spec.resources(), cluster.plan().unrecordedLimit(), 1 << 20);
+        this.core = new WorkerCore(settings, cluster.seams().port(port));
     }
 
     @Override
     public void die() {
-        world.deaths().died(this, port.running(0));
+        cluster.deaths().died(this, port.running(0));
         super.die();
-        if (world.plan().isOneProcess()) {
-            Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor);
+        if (cluster.plan().isOneProcess()) {
+            World world = cluster.world(World.GRAPH);
+            world.killSupervisor();
             world.held().lost();
             Optional.ofNullable(world.workflow())
                     .ifPresent(rules -> rules.signals().forgetGivenAhead());
@@ -71,13 +75,27 @@ public final class SimWorker extends SimProcess {
     }
 
     /** Whether it runs the graph with the new code. */
-    boolean isUpgraded() {
-        return world.code().isUpgraded(upgraded, port.operations());
+    boolean isUpgraded(World world) {
+        return world.code().isUpgraded(upgraded, port.operations(world.name()));
+    }
+
+    /** The bodies that begin from now on take this many times as long. */
+    public void slowDown(int factor) {
+        port.slots().slowDown(factor);
+    }
+
+    /** The bodies that begin from now on throw at once. */
+    public void breakDown() {
+        port.slots().breakDown();
+    }
+
+    WorkerSpec spec() {
+        return spec;
     }
 
     void start() {
         startSystem();
-        if (!world.plan().isExact()) {
+        if (!cluster.plan().isExact()) {
 
             every(100 * SimRandom.MILLI, this::tick);
         }
@@ -85,14 +103,14 @@ public final class SimWorker extends SimProcess {
 
     /** The actor system starts anew: links and everything in its mailboxes are gone. */
     void startSystem() {
-        incarnation = world.time().now() + 1;
-        SimTrace.log(world, () -> id + " starts its system");
+        incarnation = cluster.time().now() + 1;
+        SimTrace.log(cluster, () -> id + " starts its system");
         lease.crash();
-        lease = new SimLeaseHolder(world, this, leases);
-        links = new SimWorkerLinks(world, this, epochs, leases);
+        lease = new SimLeaseHolder(cluster, this, leases);
+        links = new SimWorkerLinks(cluster, this, epochs, leases);
         flushAsked = false;
         core.reattached();
-        actorAfter(world.delay(20 * SimRandom.MILLI, 0), lease::findCoordinator);
+        actorAfter(cluster.delay(20 * SimRandom.MILLI, 0), lease::findCoordinators);
     }
 
     /** It is told to leave: it says so, and ends when it may. */
@@ -113,10 +131,10 @@ public final class SimWorker extends SimProcess {
     private void leaveIfItMay() {
         Runnable left = whenLeft;
         if (left != null && isLinked() && core.mayLeave()) {
-            SimTrace.log(world, () -> id + " leaves");
-            if (!CoreInspector.hasGraph(core, World.GRAPH)) {
-                world.journal().rules().leftUnheard(id);
-            }
+            SimTrace.log(cluster, () -> id + " leaves");
+            cluster.worlds().stream()
+                    .filter(world -> !CoreInspector.hasGraph(core, world.name()))
+                    .forEach(world -> world.journal().rules().leftUnheard(id));
             lease.client.stop();
             die();
             left.run();
@@ -148,8 +166,8 @@ public final class SimWorker extends SimProcess {
     /** The monotonic clock stands while the machine sleeps, but not while only the worker is stopped. */
     long leaseNanos() {
         long monotonic =
-                world.plan().machinesSleep() ? awakeNanos() : world.time().now();
-        return world.seams().leaseTime(sleepless, monotonic, world.time().wallMillis());
+                cluster.plan().machinesSleep() ? awakeNanos() : cluster.time().now();
+        return cluster.seams().leaseTime(sleepless, monotonic, cluster.time().wallMillis());
     }
 
     void forgetGraph(String graph) {
@@ -158,8 +176,8 @@ public final class SimWorker extends SimProcess {
     }
 
     /** Whether its lease has certainly not ended. */
-    boolean isCounted() {
-        return world.plan().isExact() || world.seams().trusts(leases);
+    boolean isCounted(String graph) {
+        return cluster.plan().isExact() || cluster.seams().trusts(leases, graph);
     }
 
     public SimPort port() {
@@ -198,7 +216,7 @@ public final class SimWorker extends SimProcess {
         if (!flushAsked) {
             flushAsked = true;
             long to = incarnation;
-            after(world.delay(20 * SimRandom.MICRO, 0), () -> {
+            after(cluster.delay(20 * SimRandom.MICRO, 0), () -> {
                 if (incarnation == to) {
                     flush();
                 }
@@ -208,13 +226,13 @@ public final class SimWorker extends SimProcess {
 
     private void flush() {
         flushAsked = false;
-        if (world.plan().isExact() || ++flushes % FLUSHES_WITH_A_SILENT_ONE != 0) {
+        if (cluster.plan().pace() != Plan.Pace.LIVELY || ++flushes % FLUSHES_WITH_A_SILENT_ONE != 0) {
             core.report();
         }
         core.flush();
         port.slots().fill();
         links.peers.flush(awakeNanos());
-        links.supervisors.flush(world.time().now());
+        links.supervisors.flush(cluster.time().now());
     }
 
     private void tick() {
@@ -224,36 +242,36 @@ public final class SimWorker extends SimProcess {
         }
         leaveIfItMay();
         core.report();
-        lease.findCoordinator();
+        lease.findCoordinators();
         links.peers.tick(awakeNanos());
-        links.supervisors.tick(world.time().now());
+        links.supervisors.tick(cluster.time().now());
         askFlush();
     }
 
     /** Sends a frame to this worker. A peer's frame also reaches a later actor system, which has to reject it. */
     void send(long toIncarnation, WorkerCommand command) {
         WorkerCommand frame = SimWorkerLinks.local(command);
-        if (world.seams().sends(id, frame)) {
-            world.network().carry(this, () -> {
+        if (cluster.seams().sends(id, frame)) {
+            cluster.network().carry(this, () -> {
                 if (toIncarnation == incarnation || frame instanceof LocalPeerFrame) {
-                    links.receive(world.seams().arrives(id, frame));
+                    links.receive(cluster.seams().arrives(id, frame));
                     askFlush();
                 }
             });
         }
     }
 
-    void toSupervisor(ToSupervisor message) {
-        SimTrace.log(world, () -> id + " says " + SimTrace.show(message));
-        ToSupervisor said = world.seams().reported(id, message);
+    void toSupervisor(String graph, ToSupervisor message) {
+        SimTrace.log(cluster, graph, () -> id + " says " + SimTrace.show(message));
+        ToSupervisor said = cluster.seams().reported(id, message);
         if (said != null) {
-            world.noteMessage(said);
-            links.supervisors.send(World.GRAPH, said);
+            cluster.noteMessage(said);
+            links.supervisors.send(graph, said);
         }
     }
 
-    boolean hasRoomToSupervisor() {
-        return links.supervisors.hasRoom(World.GRAPH);
+    boolean hasRoomToSupervisor(String graph) {
+        return links.supervisors.hasRoom(graph);
     }
 
     @Override

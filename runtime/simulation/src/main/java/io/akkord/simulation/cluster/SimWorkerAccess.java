@@ -56,7 +56,7 @@ final class SimWorkerAccess implements WorkerAccess {
 
     @Override
     public boolean isKnownDead(String workerId) {
-        return world.deaths().isProven(workerId);
+        return world.cluster().deaths().isProven(workerId);
     }
 
     @Override
@@ -66,7 +66,7 @@ final class SimWorkerAccess implements WorkerAccess {
 
     @Override
     public WorkerAccess.Connection connect(WorkerInfo info) {
-        SimWorker worker = Objects.requireNonNull(world.worker(info.workerId()));
+        SimWorker worker = Objects.requireNonNull(world.cluster().worker(info.workerId()));
         return new WorkerAccess.Connection(
                 frame -> {
                     check(frame);

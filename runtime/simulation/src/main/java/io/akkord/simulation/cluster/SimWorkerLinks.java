@@ -29,12 +29,12 @@ final class SimWorkerLinks implements WorkerNetwork {
 
     final SupervisorLinks supervisors;
     final PeerLinks peers;
-    private final World world;
+    private final SimCluster cluster;
     private final SimWorker worker;
     private final Address self;
 
-    SimWorkerLinks(World world, SimWorker worker, Map<String, Long> epochs, LeaseTimes leases) {
-        this.world = world;
+    SimWorkerLinks(SimCluster cluster, SimWorker worker, Map<String, Long> epochs, LeaseTimes leases) {
+        this.cluster = cluster;
         this.worker = worker;
         this.self = new Address(worker, worker.incarnation());
         this.supervisors = new SupervisorLinks(worker.id(), epochs, leases, this, Runnable::run, this::fromSupervisor);
@@ -43,7 +43,7 @@ final class SimWorkerLinks implements WorkerNetwork {
 
     void receive(WorkerCommand command) {
         if (command instanceof LocalSupervisorFrame frame) {
-            supervisors.receive(frame, world.time().now());
+            supervisors.receive(frame, cluster.time().now());
         } else {
             peers.receive((LocalPeerFrame) command, worker.awakeNanos());
         }
@@ -58,24 +58,24 @@ final class SimWorkerLinks implements WorkerNetwork {
     }
 
     private void fromSupervisor(String graph, ToWorker message) {
-        SimTrace.log(world, () -> worker.id() + " takes " + SimTrace.show(message));
-        world.noteMessage(message);
-        ToWorker taken = world.seams().taken(worker.id(), message);
+        SimTrace.log(cluster, graph, () -> worker.id() + " takes " + SimTrace.show(message));
+        cluster.noteMessage(message);
+        ToWorker taken = cluster.seams().taken(worker.id(), graph, message);
         if (taken == null) {
             return;
         }
         if (taken instanceof ToWorker.Dispatch dispatch) {
-            world.statistics().accepted(dispatch.tasks().length);
+            cluster.world(graph).statistics().accepted(dispatch.tasks().length);
         } else if (taken instanceof ToWorker.Recorded recorded) {
-            world.statistics().recorded(recorded.tasks().length);
+            cluster.world(graph).statistics().recorded(recorded.tasks().length);
         }
         worker.core().received(graph, taken);
     }
 
     private void fromPeer(String from, ToPeer message) {
-        SimTrace.log(world, () -> worker.id() + " from " + from + ": " + SimTrace.show(message));
-        world.noteMessage(message);
-        ToPeer whispered = world.seams().whispered(from, message);
+        SimTrace.log(cluster, () -> worker.id() + " from " + from + ": " + SimTrace.show(message));
+        cluster.noteMessage(message);
+        ToPeer whispered = cluster.seams().whispered(from, message);
         if (whispered != null) {
             worker.core().received(from, whispered);
         }
@@ -83,13 +83,14 @@ final class SimWorkerLinks implements WorkerNetwork {
 
     @Override
     public Route<GraphCommand> toSupervisor(Recipient<GraphCommand> supervisor) {
+        SimSupervisor.Address addressee = (SimSupervisor.Address) supervisor;
         return command -> {
             LocalWorkerFrame frame = command instanceof GraphCommand.WorkerFrame bare
                     ? LocalWorkerFrame.of(bare)
                     : (LocalWorkerFrame) command;
-            SimCoordinator to = world.coordinator();
-            if (to != null && !worker.isCutOff() && world.seams().sends(SimCoordinator.ADDRESS, frame)) {
-                world.network().carry(to, () -> to.workerFrame(supervisor, frame));
+            SimCoordinator to = addressee.world().coordinator();
+            if (to != null && !worker.isCutOff() && cluster.seams().sends(to.address(), frame)) {
+                cluster.network().carry(to, () -> to.workerFrame(addressee, frame));
             }
         };
     }
@@ -97,7 +98,8 @@ final class SimWorkerLinks implements WorkerNetwork {
     @Override
     public Route<WorkerCommand> toPeer(Recipient<WorkerCommand> peer) {
         return frame -> {
-            if (!world.partings().isBetween(worker, ((Address) peer).worker())) {
+            if (!cluster.partings()
+                    .isBetween(worker.id(), ((Address) peer).worker().id())) {
                 peer.tell(frame);
             }
         };
@@ -105,7 +107,7 @@ final class SimWorkerLinks implements WorkerNetwork {
 
     @Override
     public Recipient<WorkerCommand> resolve(WorkerAddress peer) {
-        return new Address(Objects.requireNonNull(world.worker(peer.workerId())), peer.incarnation());
+        return new Address(Objects.requireNonNull(cluster.worker(peer.workerId())), peer.incarnation());
     }
 
     @Override

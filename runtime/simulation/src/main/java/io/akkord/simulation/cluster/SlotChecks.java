@@ -16,22 +16,23 @@ import org.jspecify.annotations.Nullable;
 /** What must be true of each task that a worker gives to its slots, and of what runs there together. */
 final class SlotChecks {
 
-    private final World world;
+    private final SimCluster cluster;
     private final SimWorker worker;
     private final SimPort port;
     private @Nullable TaskOptions lastGiven;
     private @Nullable TaskOptions lastExpected;
 
-    SlotChecks(World world, SimWorker worker, SimPort port) {
-        this.world = world;
+    SlotChecks(SimCluster cluster, SimWorker worker, SimPort port) {
+        this.cluster = cluster;
         this.worker = worker;
         this.port = port;
     }
 
     /** The worker gives a task to its slots. */
     void given(TaskRow row) {
-        checkRow(row);
-        checkLease(row);
+        World world = cluster.world(row.graphId());
+        checkRow(world, row);
+        checkLease(world, row);
     }
 
     /** Its body begins, beside those that run. */
@@ -41,11 +42,12 @@ final class SlotChecks {
                 Invariant.SLOTS_ARE_KEPT,
                 !row.isLimited() || (row.permit != null && row.permit.begin()),
                 () -> "task " + row.task() + " begins without a place of its limit");
-        world.code().check(worker.id(), row, worker.isUpgraded());
+        World world = cluster.world(row.graphId());
+        world.code().check(worker.id(), row, worker.isUpgraded(world));
     }
 
     /** An effect that was given to another worker does not begin here any more. */
-    private void checkLease(TaskRow row) {
+    private void checkLease(World world, TaskRow row) {
         boolean leasesAreOver = world.plan().settings().adoptionGraceNanos() >= SimCoordinator.LEASE;
         int last = world.journal().rules().attempt(row.task());
         require(
@@ -58,7 +60,7 @@ final class SlotChecks {
                         + last + " was dispatched");
     }
 
-    private void checkRow(TaskRow row) {
+    private void checkRow(World world, TaskRow row) {
         Tasks tasks = world.tasks();
         int task = row.task();
         List<Tasks.Read> reads = tasks.reads(task);
@@ -75,8 +77,8 @@ final class SlotChecks {
         require(Invariant.TASK_IS_WHOLE, hasOptions(row, tasks.options(task)), () -> "wrong options of task " + task);
         require(
                 Invariant.TASK_IS_WHOLE,
-                isSame(port.operation(row.operation()), tasks.operation(task))
-                        && world.code().isKnown(task, row.operation(), port.operation(row.operation())),
+                isSame(port.operation(world.name(), row.operation()), tasks.operation(task))
+                        && world.code().isKnown(task, row.operation(), port.operation(world.name(), row.operation())),
                 () -> "wrong operation of task " + task);
         boolean must = tasks.options(task).impure() || tasks.options(task).checkpoint();
         require(
@@ -111,7 +113,7 @@ final class SlotChecks {
     private void checkRoom(TaskRow row, Supplier<List<TaskRow>> running) {
         require(
                 Invariant.SLOTS_ARE_KEPT,
-                worker.core().running() <= world.plan().cluster().slots(),
+                worker.core().running() <= worker.spec().slots(),
                 () -> worker.id() + " runs " + worker.core().running());
         row.options().resources().forEach((name, amount) -> {
             int taken = amount;
@@ -121,7 +123,7 @@ final class SlotChecks {
             int sum = taken;
             require(
                     Invariant.SLOTS_ARE_KEPT,
-                    sum <= SimWorker.RESOURCES.getOrDefault(name, 0),
+                    sum <= worker.spec().resources().getOrDefault(name, 0),
                     () -> worker.id() + " gives away " + sum + " of " + name);
         });
     }

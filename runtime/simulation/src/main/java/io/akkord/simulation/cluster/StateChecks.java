@@ -40,14 +40,14 @@ final class StateChecks {
         checkCounts(state);
         List<String> errors = scheduler.errors();
         require(Invariant.COUNTS_ARE_RIGHT, errors.isEmpty(), () -> "counted wrong beside the truth: " + errors);
-        world.liveWorkers().forEach(StateChecks::checkWorker);
+        world.liveWorkers().forEach(worker -> checkWorker(world, worker));
         if (world.journal().size() / REPLAY_EVERY != world.lastChecked() / REPLAY_EVERY) {
             checkReplay(world, state);
         }
     }
 
-    private static void checkWorker(SimWorker worker) {
-        List<String> errors = CoreInspector.errors(worker.core(), World.GRAPH);
+    private static void checkWorker(World world, SimWorker worker) {
+        List<String> errors = CoreInspector.errors(worker.core(), world.name());
         require(Invariant.COUNTS_ARE_RIGHT, errors.isEmpty(), () -> "counted wrong at " + worker.id() + ": " + errors);
     }
 

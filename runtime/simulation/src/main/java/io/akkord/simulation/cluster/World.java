@@ -1,17 +1,16 @@
 package io.akkord.simulation.cluster;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Blame;
-import io.akkord.simulation.check.Fingerprint;
 import io.akkord.simulation.check.HeldEventRules;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Oracle;
 import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.check.WakeRules;
-import io.akkord.simulation.engine.FairNetwork;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.TaskStatistics;
@@ -23,31 +22,31 @@ import io.akkord.simulation.store.SimCheckpoints;
 import io.akkord.simulation.workflow.NamedGraphs;
 import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What all parts of one simulation share. */
+/** One graph of a simulation: its tasks, its journal, its rules, and its view of the {@link SimCluster}. */
 public final class World {
 
+    /** The name of a graph that has its cluster to itself. */
     public static final String GRAPH = "simulated";
-    static final GraphId ID = new GraphId(GRAPH);
 
+    /**
+     * Where a graph is in its cluster.
+     *
+     * @param home the number of its coordinator
+     * @param firstKey the key of its first task in the result stores, which all graphs share
+     */
+    record Place(GraphId id, int home, int firstKey) {}
+
+    private final SimCluster cluster;
+    private final Place place;
     private final Plan plan;
     private final Tasks tasks;
-    private final Seams seams;
-    private final SimRandom dice;
-    private final VirtualTime time = new VirtualTime();
     private final Oracle oracle;
     private final SimCheckpoints checkpoints = new SimCheckpoints();
-    private final Network network;
-    private final FairNetwork transfers;
     private final SimJournal journal;
     private final TaskStatistics statistics;
     private final Blame blame;
@@ -55,40 +54,35 @@ public final class World {
     private final @Nullable WorkflowRules workflow;
     private final SimOutside outside;
     private final HeldEventRules held;
-    private final NamedGraphs graphs;
     private final WakeRules wakeUps = new WakeRules();
     private final SimRequests requests = new SimRequests(this);
-    private final SimDeaths deaths = new SimDeaths(this);
-    private final NetworkPartitions partings = new NetworkPartitions();
-    private final SimLimit limit = new SimLimit(this);
-    private final List<SimWorker> workers = new ArrayList<>();
-    private final Map<String, SimWorker> workersById = new HashMap<>();
-    private final Set<Class<?>> messages = new HashSet<>();
-    private final @Nullable Consumer<String> listener;
-    private @Nullable SimCoordinator coordinator;
     private boolean calm;
     private int lastChecked;
     private int livesSinceEnd;
 
-    public World(Plan plan, Tasks tasks, SimRandom dice, Options options) {
-        this.plan = plan;
+    World(SimCluster cluster, Place place, Tasks tasks, GraphOptions options) {
+        this.cluster = cluster;
+        this.place = place;
+        this.plan = cluster.plan().withOptions(options);
         this.tasks = tasks;
-        this.seams = options.seams();
-        this.dice = dice;
         this.oracle = new Oracle(tasks);
-        this.network = new Network(time, dice.split(), plan, options.fate());
-        this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
         JournalRules rules = new JournalRules(tasks, oracle);
         this.held = new HeldEventRules(tasks, oracle, rules);
-        this.graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION), name -> Optional.ofNullable(coordinator)
-                .ifPresent(home -> home.catalogue().otherGraphRan(name)));
-        this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows, rules, graphs, dice.split()) : null;
+        this.workflow = tasks instanceof Workflow flows
+                ? new WorkflowRules(
+                        flows, rules, cluster.graphs(), cluster.dice().split())
+                : null;
         this.outside = new SimOutside(this);
-        this.journal = new SimJournal(rules, this::watch, time, seams, plan.checksAll());
-        this.listener = options.listener();
+        this.journal = new SimJournal(rules, this::watch, cluster.time(), cluster.seams(), plan);
         this.code = new SimCode(this);
         this.blame = new Blame(tasks);
-        this.statistics = new TaskStatistics(time, tasks.size(), options.traced());
+        this.statistics = new TaskStatistics(
+                cluster.time(), tasks.size(), cluster.options().traced());
+    }
+
+    /** Returns the only graph of a new cluster, in which no process runs yet. */
+    public static World alone(Plan plan, Tasks tasks, SimRandom dice, Options options) {
+        return new SimCluster(plan, dice, options).addGraph(GRAPH, tasks, plan.options(), 0);
     }
 
     /**
@@ -119,9 +113,10 @@ public final class World {
     }
 
     private void watch(GraphEvent event) {
+        cluster.observer().committed(name(), event);
         wakeUps.accept(event);
         if (workflow != null) {
-            workflow.accept(event, time.wallMillis());
+            workflow.accept(event, time().wallMillis());
             outside.accept(event);
             livesSinceEnd = event instanceof GraphEvent.GraphResumed ? 0 : livesSinceEnd;
         }
@@ -133,6 +128,23 @@ public final class World {
         return outcome != null && (outcome != GraphStatus.State.FAILED || !outside.wantsRetry());
     }
 
+    public SimCluster cluster() {
+        return cluster;
+    }
+
+    GraphId id() {
+        return place.id();
+    }
+
+    public String name() {
+        return place.id().value();
+    }
+
+    /** Returns the key of a task's result in a worker's store. */
+    int key(int task) {
+        return place.firstKey() + task;
+    }
+
     public Plan plan() {
         return plan;
     }
@@ -142,7 +154,7 @@ public final class World {
     }
 
     Seams seams() {
-        return seams;
+        return cluster.seams();
     }
 
     Blame blame() {
@@ -154,7 +166,7 @@ public final class World {
     }
 
     NamedGraphs graphs() {
-        return graphs;
+        return cluster.graphs();
     }
 
     WakeRules wakeUps() {
@@ -167,15 +179,7 @@ public final class World {
 
     /** Returns the coordinator unless it is dead or frozen. */
     Optional<SimCoordinator> runningCoordinator() {
-        return Optional.ofNullable(coordinator).filter(home -> !home.isFrozen());
-    }
-
-    SimDeaths deaths() {
-        return deaths;
-    }
-
-    NetworkPartitions partings() {
-        return partings;
+        return Optional.ofNullable(coordinator()).filter(home -> !home.isFrozen());
     }
 
     /** Null unless the graph is a {@link Workflow}. */
@@ -188,26 +192,21 @@ public final class World {
         return outside;
     }
 
-    /** The cluster's version at present. */
-    int version() {
-        return plan.versionAt(time.now());
-    }
-
     SimCode code() {
         return code;
     }
 
     SimRandom dice() {
-        return dice;
+        return cluster.dice();
     }
 
     public VirtualTime time() {
-        return time;
+        return cluster.time();
     }
 
     /** A delay that is drawn around a mean, or the exact one if the pace is exact. */
     long delay(long mean, long exact) {
-        return plan.isExact() ? exact : dice.nanos(mean);
+        return cluster.delay(mean, exact);
     }
 
     Oracle oracle() {
@@ -219,11 +218,7 @@ public final class World {
     }
 
     public Network network() {
-        return network;
-    }
-
-    public FairNetwork transfers() {
-        return transfers;
+        return cluster.network();
     }
 
     public SimJournal journal() {
@@ -234,56 +229,30 @@ public final class World {
         return statistics;
     }
 
-    @Nullable
-    Consumer<String> listener() {
-        return listener;
-    }
-
     /** The coordinator that lives; null between two. */
     @Nullable
     public SimCoordinator coordinator() {
-        return coordinator;
+        return cluster.coordinators().get(place.home());
     }
 
-    public void coordinator(@Nullable SimCoordinator next) {
-        coordinator = next;
+    /** Returns null while the graph has no supervisor. */
+    public @Nullable SimSupervisor supervisor() {
+        SimCoordinator home = coordinator();
+        return home == null ? null : home.supervisor(this);
+    }
+
+    /** Lets the supervisor crash, if there is one. */
+    public void killSupervisor() {
+        Optional.ofNullable(coordinator()).ifPresent(home -> home.killSupervisor(this));
     }
 
     /** All workers that ever were. */
     public List<SimWorker> workers() {
-        return workers;
+        return cluster.workers();
     }
 
     public List<SimWorker> liveWorkers() {
-        return workers.stream().filter(SimProcess::isAlive).toList();
-    }
-
-    public SimWorker addWorker() {
-        SimWorker worker = new SimWorker(this, workers.size());
-        workers.add(worker);
-        workersById.put(worker.id(), worker);
-        transfers.addWorker();
-        worker.start();
-        return worker;
-    }
-
-    /** The worker of a name; null if there never was one. */
-    @Nullable
-    SimWorker worker(String id) {
-        return workersById.get(id);
-    }
-
-    /** A message has come to a core. */
-    void noteMessage(Object message) {
-        if (plan.checksAll()) {
-            messages.add(message.getClass());
-            time.mix(Fingerprint.of(message));
-        }
-    }
-
-    /** The types of messages that came to a core. */
-    public Set<Class<?>> messages() {
-        return messages;
+        return workers().stream().filter(SimProcess::isAlive).toList();
     }
 
     void lifeBegins() {
@@ -298,7 +267,7 @@ public final class World {
     /** From now on nothing goes wrong any more. */
     void calmDown() {
         calm = true;
-        network.calmDown();
+        network().calmDown();
     }
 
     /** Number of facts when the dear checks were last made. */
@@ -317,9 +286,8 @@ public final class World {
     /** Nothing goes wrong, and everybody is back. */
     public boolean isSettled() {
         return calm
-                && coordinator != null
-                && !coordinator.isFrozen()
-                && workers.stream().noneMatch(worker -> worker.isFrozen() || worker.isCutOff());
+                && runningCoordinator().isPresent()
+                && workers().stream().noneMatch(worker -> worker.isFrozen() || worker.isCutOff());
     }
 
     /** Whether results may vanish from stores without anybody's doing. */
@@ -330,11 +298,7 @@ public final class World {
     /** The truth of the present supervisor; null if there is none. */
     @Nullable
     public GraphState truth() {
-        SimSupervisor supervisor = coordinator == null ? null : coordinator.supervisor();
+        SimSupervisor supervisor = supervisor();
         return supervisor == null ? null : supervisor.state();
-    }
-
-    SimLimit limit() {
-        return limit;
     }
 }

@@ -32,6 +32,7 @@ public final class Network {
     private final Weather weather;
     private final long latency;
     private final boolean exact;
+    private final boolean steady;
     private final Fate fate;
     private boolean calm;
     private long carried;
@@ -42,10 +43,11 @@ public final class Network {
         this.weather = plan.weather();
         this.latency = plan.cluster().latencyNanos();
         this.exact = plan.isExact();
+        this.steady = plan.isSteady();
         this.fate = fate;
     }
 
-    /** From now on nothing is lost. */
+    /** From now on nothing is lost, and at a steady pace nothing is late either. */
     public void calmDown() {
         calm = true;
     }
@@ -72,7 +74,7 @@ public final class Network {
     }
 
     private void carryOnce(SimProcess to, Runnable delivery, long more) {
-        long late = dice.chance(weather.late()) ? dice.nanos(weather.lateNanos()) : 0;
+        long late = !(calm && steady) && dice.chance(weather.late()) ? dice.nanos(weather.lateNanos()) : 0;
         time.after(latency / 2 + dice.nanos(latency) + late + more, () -> to.happen(delivery));
     }
 

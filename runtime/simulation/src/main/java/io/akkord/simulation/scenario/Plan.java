@@ -38,6 +38,8 @@ public record Plan(
     public enum Pace {
         /** Delays are drawn; heartbeats, leases and re-sending go on as in production. */
         LIVELY,
+        /** As {@link #LIVELY}, but tasks take exactly their run times, and the seed changes no setting, so that waits can be measured. */
+        STEADY,
         /**
          * Messages take the latency, a commit its time, everything else none. Nothing is lost, so there are no heartbeats, no
          * leases and no re-sending.
@@ -64,10 +66,18 @@ public record Plan(
     }
 
     public Plan withScrutiny(Scrutiny value) {
+        return with(options, value);
+    }
+
+    public Plan withOptions(GraphOptions value) {
+        return with(value, scrutiny);
+    }
+
+    private Plan with(GraphOptions newOptions, Scrutiny newScrutiny) {
         return new Plan(
                 seed,
                 cluster,
-                options,
+                newOptions,
                 settings,
                 unrecordedLimit,
                 inlineLimit,
@@ -77,12 +87,12 @@ public record Plan(
                 deadline,
                 cancelled,
                 pace,
-                value);
+                newScrutiny);
     }
 
     /** In every third schedule the graph is said again now and then, and each life begins behind what went with that. */
     private CompactionRule compaction() {
-        return checksAll() && !isExact() && seed % 3 == 0
+        return checksAll() && pace == Pace.LIVELY && seed % 3 == 0
                 ? new CompactionRule((int) (5 + seed % 40))
                 : CompactionRule.NEVER;
     }
@@ -90,6 +100,9 @@ public record Plan(
     /** Returns the usual settings, except that a waiting graph is passivated within moments. */
     public SupervisorSettings supervisorSettings(String node) {
         SupervisorSettings usual = SupervisorSettings.usual(node, settings);
+        if (isSteady()) {
+            return usual;
+        }
         IdleSupervisorRetention retention = new IdleSupervisorRetention(
                 usual.retention().longest(),
                 isExact() ? Duration.ofNanos(Long.MAX_VALUE) : Duration.ofMillis(seed % 5 * 50));
@@ -104,17 +117,17 @@ public record Plan(
 
     /** In every sixth schedule slots run what they can in bundles. */
     public boolean bundles() {
-        return !isExact() && seed % 6 == 0;
+        return pace == Pace.LIVELY && seed % 6 == 0;
     }
 
     /** In three quarters of the schedules with one worker, it shares its process with the coordinator, and runs ahead of commits. */
     public boolean isOneProcess() {
-        return checksAll() && !isExact() && cluster.workers() == 1 && seed / 16 % 4 != 0;
+        return checksAll() && pace == Pace.LIVELY && cluster.workers() == 1 && seed / 16 % 4 != 0;
     }
 
     /** In every seventh schedule the client of an open graph cancels and retries futures. */
     public boolean changesFutures() {
-        return checksAll() && !isExact() && seed % 7 == 3;
+        return checksAll() && pace == Pace.LIVELY && seed % 7 == 3;
     }
 
     /**
@@ -123,11 +136,15 @@ public record Plan(
      */
     public int versionAt(long nanos) {
         boolean isOld = seed % 8 == 5 || (seed % 8 == 7 && nanos < faultsUntil / (4 + seed % 61));
-        return isOld && !isExact() ? ClusterVersion.OLDEST : ClusterVersion.NEWEST;
+        return isOld && pace == Pace.LIVELY ? ClusterVersion.OLDEST : ClusterVersion.NEWEST;
     }
 
     public boolean isExact() {
         return pace == Pace.EXACT;
+    }
+
+    public boolean isSteady() {
+        return pace == Pace.STEADY;
     }
 
     public boolean checksAll() {

@@ -102,11 +102,18 @@ public final class SimResultStore {
         return value.bytes() > spillable ? 0 : value.bytes();
     }
 
-    public void clear() {
-        values.clear();
-        parts.clear();
-        bytes = 0;
-        small = 0;
+    /** Removes the results and parts of the tasks from {@code first} up to, but not including, {@code end}. */
+    public void clear(int first, int end) {
+        for (int task : values.sortedKeys()) {
+            if (task >= first && task < end) {
+                remove(task);
+            }
+        }
+        for (int task : parts.sortedKeys()) {
+            while (task >= first && task < end && parts.containsKey(task)) {
+                lose(task);
+            }
+        }
     }
 
     public boolean isEmpty() {

@@ -54,8 +54,8 @@ final class EffectMutants {
                     }
 
                     @Override
-                    public boolean trusts(LeaseTimes leases) {
-                        return leases.isAnyHeld() || super.trusts(leases);
+                    public boolean trusts(LeaseTimes leases, String graph) {
+                        return leases.isAnyHeld() || super.trusts(leases, graph);
                     }
                 }),
                 new Mutant("started-twice", "a ready task is started twice", () -> new Seams() {

@@ -1,4 +1,4 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.engine;
 
 import java.util.HashMap;
 import java.util.List;
@@ -9,24 +9,24 @@ import java.util.stream.Stream;
  * Tracks the pairs of workers that cannot reach each other in either direction, while everybody else still reaches
  * both.
  */
-final class NetworkPartitions {
+public final class NetworkPartitions {
 
     private final Map<List<String>, Integer> pairs = new HashMap<>();
 
-    private static List<String> pair(SimWorker one, SimWorker other) {
-        return Stream.of(one.id(), other.id()).sorted().toList();
+    private static List<String> pair(String one, String other) {
+        return Stream.of(one, other).sorted().toList();
     }
 
-    void part(SimWorker one, SimWorker other) {
+    public void part(String one, String other) {
         pairs.merge(pair(one, other), 1, Integer::sum);
     }
 
     /** Undoes one {@link #part}. */
-    void join(SimWorker one, SimWorker other) {
+    public void join(String one, String other) {
         pairs.computeIfPresent(pair(one, other), (pair, times) -> times == 1 ? null : times - 1);
     }
 
-    boolean isBetween(SimWorker one, SimWorker other) {
+    public boolean isBetween(String one, String other) {
         return !pairs.isEmpty() && pairs.containsKey(pair(one, other));
     }
 }
