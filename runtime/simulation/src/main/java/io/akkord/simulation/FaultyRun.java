@@ -7,9 +7,9 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
+import io.akkord.simulation.check.Checks;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Tasks;
-import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.cluster.FinalChecks;
 import io.akkord.simulation.cluster.SimClient;
 import io.akkord.simulation.cluster.SimCoordinator;
@@ -17,7 +17,9 @@ import io.akkord.simulation.cluster.SimFaults;
 import io.akkord.simulation.cluster.SimSupervisor;
 import io.akkord.simulation.cluster.SimWorker;
 import io.akkord.simulation.cluster.World;
+import io.akkord.simulation.engine.SeededRun;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.CallingTasks;
 import io.akkord.simulation.scenario.GrowingTasks;
 import io.akkord.simulation.scenario.Scenario;
@@ -28,7 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Runs a small random graph through faults to its end and checks what must hold on the way. */
-final class FaultyRun {
+final class FaultyRun implements SeededRun {
 
     private static final int LEAST_SETTLED_SECONDS = 5;
 
@@ -56,19 +58,9 @@ final class FaultyRun {
         };
     }
 
-    /**
-     * Runs to the end.
-     *
-     * @throws Violation if something did not hold
-     */
-    void run() {
-        try {
-            runChecked();
-        } catch (Violation violation) {
-            throw violation;
-        } catch (RuntimeException failure) {
-            throw new Violation(Invariant.NO_ERROR, "unexpected " + failure, failure);
-        }
+    @Override
+    public void run() {
+        Checks.requireNoError(this::runChecked);
     }
 
     private void runChecked() {
@@ -130,17 +122,14 @@ final class FaultyRun {
         return world.livesSinceEnd() <= 1 && !world.journal().isPruned();
     }
 
-    List<GraphEvent> events() {
+    @Override
+    public List<GraphEvent> events() {
         return world.journal().events();
     }
 
-    /** A hash of everything that happened. */
-    long hash() {
-        return world.time().hash();
-    }
-
-    long nowNanos() {
-        return world.time().now();
+    @Override
+    public VirtualTime time() {
+        return world.time();
     }
 
     /** Messages given to the network before the end was told. */
@@ -152,12 +141,8 @@ final class FaultyRun {
         return world.cluster().messages();
     }
 
-    long steps() {
-        return world.time().steps();
-    }
-
-    /** What the cluster is like now, for a report of what went wrong. */
-    String describe() {
+    @Override
+    public String describe() {
         StringBuilder text = new StringBuilder();
         GraphState truth = world.truth();
         if (truth != null) {

@@ -9,5 +9,12 @@ import java.util.function.Supplier;
  * @param name stable, for reports
  * @param what the bug, in words
  * @param seams new ones for each run
+ * @param needsCompetition whether it is hunted where graphs compete
  */
-public record Mutant(String name, String what, Supplier<Seams> seams) {}
+public record Mutant(String name, String what, Supplier<Seams> seams, boolean needsCompetition) {
+
+    /** A bug that a single graph shows. */
+    public Mutant(String name, String what, Supplier<Seams> seams) {
+        this(name, what, seams, false);
+    }
+}

@@ -37,9 +37,14 @@ public final class MutantHunt {
         return Optional.empty();
     }
 
-    /** Whether one seed finds the mutant out. */
+    /** Whether one seed finds the mutant out. A seed of competing graphs counts only if it passes without the bug. */
     public static Optional<Find> tryOne(Mutant mutant, long seed) {
-        Soak soak = new Soak(FaultSet.ALL).withSeams(mutant.seams().get());
-        return soak.run(seed).violation().map(violation -> new Find(seed, violation));
+        Soak soak = mutant.needsCompetition() ? Soak.sharing() : new Soak(FaultSet.ALL);
+        return soak.withSeams(mutant.seams().get())
+                .run(seed)
+                .violation()
+                .filter(violation ->
+                        !mutant.needsCompetition() || soak.run(seed).violation().isEmpty())
+                .map(violation -> new Find(seed, violation));
     }
 }

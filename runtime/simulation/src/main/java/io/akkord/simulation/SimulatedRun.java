@@ -21,6 +21,7 @@ import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.scenario.ClusterSpec;
 import io.akkord.simulation.scenario.FaultRates;
+import io.akkord.simulation.scenario.GivenTasks;
 import io.akkord.simulation.scenario.Plan;
 import java.util.List;
 
@@ -84,7 +85,10 @@ public final class SimulatedRun {
      */
     public RunReport run() {
         World world = World.alone(
-                plan, new GivenTasks(work), new SimRandom(plan.seed()), World.Options.ORDINARY.traced(traced));
+                plan,
+                new GivenTasks(work.segment(), work.runNanos(), work.resultBytes()),
+                new SimRandom(plan.seed()),
+                World.Options.ORDINARY.traced(traced));
         SimCoordinator coordinator = world.cluster().startCoordinator(0);
         for (int i = 0; i < plan.cluster().workers(); i++) {
             world.cluster().addWorker();

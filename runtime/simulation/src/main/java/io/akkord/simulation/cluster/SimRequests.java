@@ -76,6 +76,7 @@ public final class SimRequests {
         require(
                 Invariant.COMMITTED_BEFORE_TOLD,
                 !(reply instanceof ClientReply.Accepted)
+                        || !world.plan().checksAll()
                         || world.journal().rules().outcome() != null
                         || isRecorded.test(world.journal().replay().view()),
                 () -> what + " is acknowledged before it is committed");

@@ -132,6 +132,11 @@ public final class World {
         return cluster;
     }
 
+    /** Returns the number of the graph's coordinator. */
+    public int home() {
+        return place.home();
+    }
+
     GraphId id() {
         return place.id();
     }

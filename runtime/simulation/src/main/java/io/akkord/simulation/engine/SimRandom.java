@@ -35,6 +35,11 @@ public final class SimRandom {
         return (long) (-mean * Math.log(1 - random.nextDouble()));
     }
 
+    /** Returns a factor whose logarithm is normal with this deviation, and whose mean is 1. */
+    public double logNormal(double deviation) {
+        return StrictMath.exp(deviation * random.nextGaussian() - deviation * deviation / 2);
+    }
+
     public <T> T oneOf(List<T> all) {
         return all.get(random.nextInt(all.size()));
     }

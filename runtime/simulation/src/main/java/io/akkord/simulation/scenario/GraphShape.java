@@ -79,7 +79,7 @@ public enum GraphShape {
     /** Inputs of a task among so many; all are smaller than the task. */
     abstract int[] inputs(int task, int tasks, SimRandom dice);
 
-    final int[][] all(int tasks, SimRandom dice) {
+    public final int[][] all(int tasks, SimRandom dice) {
         int[][] all = new int[tasks][];
         Arrays.setAll(all, task -> inputs(task, tasks, dice));
         return all;

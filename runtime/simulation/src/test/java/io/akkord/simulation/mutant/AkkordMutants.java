@@ -21,7 +21,8 @@ public final class AkkordMutants implements MutantCatalogue {
                         WorkflowMutants.all(),
                         CleanUpMutants.all(),
                         RunAheadMutants.all(),
-                        SupervisorMutants.all())
+                        SupervisorMutants.all(),
+                        SharingMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,4 +1,4 @@
-package io.akkord.simulation;
+package io.akkord.simulation.scenario;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CompiledGraph;
@@ -12,22 +12,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The tasks of a graph that was given. */
-final class GivenTasks implements Tasks {
+public final class GivenTasks implements Tasks {
 
-    private final SimulatedWork work;
+    private final long[] runNanos;
+    private final long[] resultBytes;
     private final GraphSegment segment;
 
     /** Made when a part is read. */
     private @Nullable CompiledGraph graph;
 
-    GivenTasks(SimulatedWork work) {
-        this.work = work;
-        this.segment = work.segment();
+    public GivenTasks(GraphSegment segment, long[] runNanos, long[] resultBytes) {
+        this.segment = segment;
+        this.runNanos = runNanos;
+        this.resultBytes = resultBytes;
     }
 
     @Override
     public int size() {
-        return work.taskCount();
+        return segment.taskCount();
     }
 
     @Override
@@ -82,12 +84,12 @@ final class GivenTasks implements Tasks {
 
     @Override
     public long runNanos(int task) {
-        return work.runNanos()[task];
+        return runNanos[task];
     }
 
     @Override
     public long bytes(int task) {
-        return work.resultBytes()[task];
+        return resultBytes[task];
     }
 
     @Override

@@ -1,0 +1,116 @@
+package io.akkord.simulation.sharing;
+
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.simulation.engine.ClusterObserver;
+import io.akkord.simulation.engine.VirtualTime;
+import io.akkord.simulation.scenario.WorkerSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The ground truth of a run. It follows the simulated slots and journals, and never asks a scheduler. */
+final class Ledger implements ClusterObserver {
+
+    private final VirtualTime time;
+    private final List<WorkerLedger> workers = new ArrayList<>();
+    private final Map<String, GraphLedger> graphs = new LinkedHashMap<>();
+    private final Set<GraphLedger> open = new LinkedHashSet<>();
+    private final Set<Need> needs = new LinkedHashSet<>();
+    private long events;
+    private long retractions;
+    private long lastProgress;
+
+    Ledger(VirtualTime time) {
+        this.time = time;
+    }
+
+    void submitted(String name, Job job) {
+        GraphLedger graph = new GraphLedger(name, job, time.now());
+        graphs.put(name, graph);
+        open.add(graph);
+        lastProgress = time.now();
+        for (Job.Step step : job.steps()) {
+            Need need = Need.of(step.options());
+            if (needs.add(need)) {
+                workers.forEach(worker -> worker.watch(need, time.now()));
+            }
+        }
+    }
+
+    void joined(WorkerSpec spec) {
+        WorkerLedger worker = new WorkerLedger(workers.size(), spec, time.now());
+        needs.forEach(need -> worker.watch(need, time.now()));
+        workers.add(worker);
+    }
+
+    void died(int worker) {
+        workers.get(worker).retire();
+        List.copyOf(workers.get(worker).running).forEach(row -> ended(worker, row, true));
+        open.forEach(graph -> graph.workerDied(worker));
+    }
+
+    @Override
+    public void began(int worker, TaskRow row) {
+        GraphLedger graph = graph(row.graphId());
+        graph.began(row.task(), worker, time.now());
+        workers.get(worker).began(row, graph.submitted, time.now());
+    }
+
+    @Override
+    public void ended(int worker, TaskRow row, boolean hasFailed) {
+        graph(row.graphId()).stopped(row.task(), hasFailed, time.now());
+        workers.get(worker).ended(row, time.now());
+        lastProgress = hasFailed ? lastProgress : time.now();
+    }
+
+    @Override
+    public void committed(String name, GraphEvent event) {
+        events++;
+        if (event instanceof GraphEvent.TasksCompleted batch) {
+            for (int row = 0; row < batch.completions().count(); row++) {
+                graph(name).recorded(batch.completions().tasks()[row], time.now());
+            }
+        } else if (event instanceof GraphEvent.TasksRetracted retracted) {
+            retractions += retracted.tasks().length;
+        } else if (event instanceof GraphEvent.GraphCompleted completed) {
+            graph(name).ended(completed.outcome(), time.now());
+            open.remove(graph(name));
+        }
+    }
+
+    private GraphLedger graph(String name) {
+        return Objects.requireNonNull(graphs.get(name));
+    }
+
+    List<WorkerLedger> workers() {
+        return workers;
+    }
+
+    /** Returns the graphs that have not ended. */
+    Set<GraphLedger> open() {
+        return open;
+    }
+
+    /** Returns when a graph was last submitted or a body last returned. */
+    long lastProgress() {
+        return lastProgress;
+    }
+
+    SharingReport report(long messages) {
+        return new SharingReport(
+                graphs.values().stream().map(GraphLedger::report).toList(),
+                workers.stream()
+                        .flatMap(worker ->
+                                Collections.nCopies(worker.spec.slots(), SharingReport.timeOf(worker.joined)).stream())
+                        .toList(),
+                retractions,
+                events,
+                messages);
+    }
+}
