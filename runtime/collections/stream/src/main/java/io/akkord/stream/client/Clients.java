@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of a worker that no task uses at the moment. Safe for use by several threads. */
@@ -28,9 +29,19 @@ public final class Clients implements AutoCloseable {
     /** A client with which something has gone wrong is not used again. */
     public static <C extends AutoCloseable, T, E extends Exception> T use(
             Object purpose, Maker<C, E> maker, Use<C, T, E> use) throws E, IOException {
+        return use(purpose, kept -> true, maker, use);
+    }
+
+    /** @param isUsable is asked about a client that was kept. If it says no, the client is closed and replaced */
+    public static <C extends AutoCloseable, T, E extends Exception> T use(
+            Object purpose, Predicate<C> isUsable, Maker<C, E> maker, Use<C, T, E> use) throws E, IOException {
         Clients clients = TaskEnvironment.current().shared(Clients.class, Clients::new);
         @SuppressWarnings("unchecked") // a purpose has one kind of client
         C kept = (C) clients.take(purpose);
+        if (kept != null && !isUsable.test(kept)) {
+            close(kept);
+            kept = null;
+        }
         C client = kept == null ? maker.make() : kept;
         AutoCloseable surplus = client;
         try {

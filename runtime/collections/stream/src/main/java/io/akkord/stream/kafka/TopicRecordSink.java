@@ -58,6 +58,7 @@ record TopicRecordSink<T>(Brokers brokers, String topic, Portable<Operation1<? s
         try {
             return Clients.use(
                             List.of(brokers, topic, id),
+                            writer -> !writer.isOvertaken(context),
                             () -> new Transactions(brokers, topic, id),
                             writer -> writer.write(context, all))
                     .toString();

@@ -55,6 +55,14 @@ final class Transactions implements AutoCloseable {
                 settings -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
+    /** Whether the memo before a new batch is from another writer, which has then fenced this one. */
+    boolean isOvertaken(StatefulSink.Context context) {
+        return context.batch().number() >= firstUnwritten
+                && SinkMemo.parse(context.memo())
+                        .filter(last -> !last.equals(memo(last.time())))
+                        .isPresent();
+    }
+
     SinkMemo write(StatefulSink.Context context, List<TopicRecord> records) throws IOException, InterruptedException {
         if (group == null) {
             group = TopicAdmin.use(brokers, counter.topic(), admin -> begin(admin, context, records));
@@ -64,10 +72,14 @@ final class Transactions implements AutoCloseable {
             commit(records, number + 1, group);
             firstUnwritten = number + 1;
         }
+        return memo(context.time());
+    }
+
+    private SinkMemo memo(Instant time) {
         int lastPartition = ends.keySet().stream().reduce(0, Math::max);
         return new SinkMemo(
                 topicId,
-                context.time(),
+                time,
                 IntStream.rangeClosed(0, lastPartition)
                         .mapToObj(each -> ends.getOrDefault(each, 0L))
                         .toList());

@@ -48,9 +48,18 @@ class TopicSinkTest {
 
     /** Writes a batch on a worker that has just started, and returns the memo. */
     private String write(Topic topic, long batch, Instant planned, String memo) throws Exception {
-        try (Provisions worker =
-                        new Provisions(directory, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+        try (Provisions worker = newWorker()) {
+            return write(worker, topic, batch, planned, memo);
+        }
+    }
+
+    private Provisions newWorker() {
+        return new Provisions(directory, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
+    }
+
+    private static String write(Provisions worker, Topic topic, long batch, Instant planned, String memo)
+            throws Exception {
+        try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
             return ((StatefulSink<Integer>) topic.<Integer>json(value -> null))
                     .write(
                             new StatefulSink.Context(
@@ -81,6 +90,23 @@ class TopicSinkTest {
         expireCounter(topic);
         write(topic, 1, LONG_AGO, memo);
         assertThat(kafka.values("expired")).hasSize(2);
+    }
+
+    @Test
+    void workersThatTakeTurnsWriteEachBatchOnceWithoutAFailure() throws Exception {
+        Topic topic = kafka.create("turns", 2);
+        try (Provisions a = newWorker();
+                Provisions b = newWorker()) {
+            String memo = "";
+            int batch = 0;
+            for (Provisions worker : List.of(a, b, a)) {
+                memo = write(worker, topic, batch++, Instant.now(), memo);
+            }
+            write(a, topic, 3, Instant.now(), memo);
+            // The answer was lost, so the other worker repeats the batch.
+            write(b, topic, 3, Instant.now(), memo);
+        }
+        assertThat(kafka.values("turns")).hasSize(4);
     }
 
     @Test
