@@ -27,6 +27,7 @@ public record Jdbc(Database database) {
 
     private static final String NAME = "(?:[\\p{L}_][\\p{L}\\d_$]*|\"[^\"]+\"|`[^`]+`)";
     private static final int PATIENCE_MILLIS = 300_000;
+    private static final int PING_SECONDS = 5;
 
     /** Is done in a transaction. */
     interface Work<T> {
@@ -105,7 +106,7 @@ public record Jdbc(Database database) {
             return Open.of(connect(onlyReads), onlyReads);
         };
         try {
-            return Clients.use(List.of(this, onlyReads), maker, open -> {
+            return Clients.use(List.of(this, onlyReads), Open::isAlive, maker, open -> {
                 T result = work.with(open.connection());
                 open.connection().commit();
                 return result;
@@ -152,6 +153,15 @@ public record Jdbc(Database database) {
                 // It waits as long as its URL says.
             }
             return new Open(connection);
+        }
+
+        /** The server or a firewall may have dropped the connection while the stream ran on other workers. */
+        boolean isAlive() {
+            try {
+                return connection.isValid(PING_SECONDS);
+            } catch (SQLException e) {
+                return e instanceof SQLFeatureNotSupportedException;
+            }
         }
 
         @Override

@@ -5,11 +5,14 @@ import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
 import io.akkord.formats.json.JsonText;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.jdbc.GrowingRows;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -252,6 +256,26 @@ class JdbcSourceTest {
         executeAndPoll(insert("d"));
 
         assertThat(List.of(names(), losses)).containsExactly("abcd", List.of());
+    }
+
+    @Test
+    void aSurveyThatReturnsToAWorkerReplacesTheConnectionThatWasDroppedMeanwhile(@TempDir Path directory)
+            throws Exception {
+        create(POSTGRESQL, "id");
+        source = POSTGRESQL.jdbc("?ApplicationName=turns").rows("SELECT * FROM events", "id");
+        Provisions.Limits limits = new Provisions.Limits(1 << 20, 1, List.of("*"));
+        try (Provisions a = new Provisions(directory, limits, bytes -> {});
+                Provisions b = new Provisions(directory, limits, bytes -> {})) {
+            for (Provisions worker : List.of(a, b, a)) {
+                try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                    executeAndPoll(insert(worker == a ? "a" : "b"));
+                }
+                assertThat(database.query("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
+                                + " WHERE application_name = 'turns'"))
+                        .containsExactly("t");
+            }
+        }
+        assertThat(List.of(names(), losses)).containsExactly("aba", List.of());
     }
 
     @Test
