@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.store;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
@@ -41,17 +42,26 @@ public final class Replica implements AutoCloseable {
             logs.push(log);
         }
         if (!file.equals(version.head())) {
-            close();
-            if (!target.isEmpty()) {
-                Snapshot snapshot = Snapshot.read(id.folder().read(file));
-                store = snapshot.restore(id.folder());
-                uploaded = snapshot.tables();
+            if (target.isEmpty()) {
+                close();
+            } else {
+                restore(Snapshot.read(id.folder().read(file)));
             }
         }
         while (!logs.isEmpty()) {
             apply(logs.pop());
         }
         version = target;
+    }
+
+    /** The former store is closed before the download, so that the disk need not hold both. */
+    private void restore(Snapshot snapshot) throws IOException {
+        Map<Snapshot.Table, Path> present = new HashMap<>();
+        if (store instanceof RocksStore rocks) {
+            uploaded.forEach((name, table) -> present.put(table, rocks.file(name)));
+        }
+        store = snapshot.restore(id.folder(), present, this::close);
+        uploaded = snapshot.tables();
     }
 
     /** Changes only the local copy. A {@linkplain #snapshot snapshot} has to follow. */

@@ -161,6 +161,10 @@ final class RocksStore implements SortedStore {
         }
     }
 
+    Path file(String name) {
+        return folder.resolve(name);
+    }
+
     /** Returns a new folder with links to files that hold all entries. The caller deletes it. */
     Path linkFiles() {
         Path links = folder.resolve("snapshot");

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The whole content of a partition. A small one has its entries in this file. A large one consists of RocksDB's files.
@@ -45,15 +46,23 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
         return snapshot;
     }
 
-    SortedStore restore(StateFolder folder) throws IOException {
+    /**
+     * @param present local copies of tables, which need no download
+     * @param release runs as soon as those copies may be deleted
+     */
+    SortedStore restore(StateFolder folder, Map<Table, Path> present, Runnable release) throws IOException {
         if (metadata.isEmpty()) {
+            release.run();
             HeapStore heap = new HeapStore();
             heap.apply(new ByteReader(entries, 0));
             return heap;
         }
         Path local = RocksStore.newFolder();
         try {
-            for (Map.Entry<String, Table> table : tables.entrySet()) {
+            Map<String, Table> missing = new TreeMap<>(tables);
+            missing.entrySet().removeIf(table -> link(local.resolve(table.getKey()), present.get(table.getValue())));
+            release.run();
+            for (Map.Entry<String, Table> table : missing.entrySet()) {
                 folder.download(table.getValue().file(), table.getValue().checksum(), local.resolve(table.getKey()));
             }
             for (Map.Entry<String, byte[]> file : metadata.entrySet()) {
@@ -63,6 +72,19 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
         } catch (IOException | RuntimeException e) {
             RocksStore.delete(local);
             throw e;
+        }
+    }
+
+    private static boolean link(Path link, @Nullable Path existing) {
+        if (existing == null) {
+            return false;
+        }
+        try {
+            Files.createLink(link, existing);
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            // A compaction has deleted the table, or the file system has no links.
+            return false;
         }
     }
 
