@@ -12,6 +12,9 @@ import java.util.OptionalLong;
  * is serialized and sent to the workers. A call that throws an {@link java.io.IOException} is retried, and any other
  * exception fails the stream.
  *
+ * <p>Each call may run on another worker, and a later call may return to the first one. A sink must therefore not keep
+ * records, counters or locks on a worker between calls. {@link #lastBatch} may run while a batch is being written.
+ *
  * @param <T> the type of the records
  */
 public interface Sink<T> {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Implement a source as a Java record, which is serialized and sent to the workers. A call that throws an
  * {@link IOException} is retried, and any other exception fails the stream.
+ *
+ * <p>Each call may run on another worker, and a later call may return to the first one. Keep what the next survey needs
+ * in the memo of a {@link Range}, and not on the worker.
  */
 public interface Source {
 

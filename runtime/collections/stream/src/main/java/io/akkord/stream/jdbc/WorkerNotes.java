@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a worker remembers about its surveys outside of memos, because an idle stream must not write to the journal. Forgetting it only
- * repeats a check or a warning. Safe for use by several threads.
+ * What a worker remembers about its surveys outside of memos, because an idle stream must not write to the journal. A worker
+ * that lacks a note repeats a check or a warning, and does not know that a table was quiet before it was emptied.
+ * Safe for use by several threads.
  */
 final class WorkerNotes implements AutoCloseable {
 
