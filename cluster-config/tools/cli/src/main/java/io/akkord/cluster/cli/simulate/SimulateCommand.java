@@ -24,6 +24,7 @@ public final class SimulateCommand implements Runnable {
     public static CommandGroup group(CommandContext context) {
         return CommandGroup.of(new SimulateCommand())
                 .add("soak", () -> new SimulateSoakCommand(context))
+                .add("sharing", () -> new SimulateSharingCommand(context))
                 .add("exhaustive", () -> new SimulateExhaustiveCommand(context))
                 .add("mutants", () -> new SimulateMutantsCommand(context))
                 .add("run", () -> new SimulateRunCommand(context))
