@@ -7,6 +7,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The truth about what has come into one graph from outside, and about its timers. Changed by events only; one writer. */
@@ -38,6 +40,10 @@ public final class WaitTable {
         Value starting(byte[] tasks) {
             return new Value(given, types, tasks, arrival);
         }
+
+        Value at(long place) {
+            return new Value(given, types, run, place);
+        }
     }
 
     /** A further run recognizes the duplicates of at least so many of the latest signals. */
@@ -47,6 +53,9 @@ public final class WaitTable {
     private static final Value NOTHING = new Value(Given.NOTHING, List.of(), NO_RUN, 0);
 
     private static final int NAMED = 5;
+
+    /** Older formats do not store when a held signal arrived, so there it counts as older than all unread ones. */
+    private static final long FIRST_HELD = Long.MIN_VALUE;
 
     private final CompiledGraph graph;
     private final Map<Integer, Long> dueMillis = new TreeMap<>();
@@ -228,29 +237,40 @@ public final class WaitTable {
         return signals.computeIfAbsent(name, any -> new ArrayList<>());
     }
 
-    /** The task takes the oldest signal of its name and type, or nothing if there is none. */
-    public void takeSignal(int task) {
+    /** The task takes the oldest signal of its name and type, if there is one. The format is that of the graph's snapshots. */
+    public void takeSignal(int task, Format format) {
         Awaited.Signal wait = (Awaited.Signal) awaited(task);
         int place = placeFor(wait);
         taken.put(task, NOTHING);
         if (place >= 0) {
             signals.computeIfPresent(wait.name(), (name, kept) -> {
-                taken.put(task, kept.remove(place));
+                hold(task, kept.remove(place), format);
                 untaken--;
                 return kept.isEmpty() ? null : kept;
             });
         }
     }
 
+    private void hold(int task, Value value, Format format) {
+        taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
+    }
+
+    private LongStream unreadArrivals() {
+        return signals.values().stream().flatMap(List::stream).mapToLong(Value::arrival);
+    }
+
     /** The signal that a task {@linkplain #holdsSignal holds} is the oldest of its name again. */
-    public void returnSignal(int task) {
-        Value value = Objects.requireNonNull(taken.remove(task));
+    public void returnSignal(int task, Format format) {
+        Value held = Objects.requireNonNull(taken.remove(task));
+        Value value = format == Format.WITH_RUNS
+                ? held
+                : held.at(unreadArrivals().min().orElse(0) - 1);
         List<Value> kept = keptAs(((Awaited.Signal) awaited(task)).name());
         // It may overtake an older signal of another type.
         long arrival = kept.isEmpty()
                 ? value.arrival()
                 : Math.min(value.arrival(), kept.get(0).arrival());
-        kept.add(0, new Value(value.given(), value.types(), value.run(), arrival));
+        kept.add(0, value.at(arrival));
     }
 
     public void take(int task, Given value) {
@@ -310,15 +330,26 @@ public final class WaitTable {
     public void writeTo(PackedWriter out, Format format) {
         out.unsigned(dueMillis.size());
         dueMillis.forEach((task, due) -> out.unsigned(task).signed(due));
+        long[] order = LongStream.concat(
+                        unreadArrivals(),
+                        taken.keySet().stream().filter(this::holdsSignal).mapToLong(this::arrivalOf))
+                .sorted()
+                .toArray();
         out.unsigned(taken.size());
-        taken.forEach((task, value) -> write(out.unsigned(task), value, format));
+        taken.forEach((task, value) ->
+                write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0), format));
         out.unsigned(untaken);
-        // The order of arrival is stored as the order of this list.
+        // Older formats store the order of arrival only as the order of this list.
         signals.entrySet().stream()
                 .flatMap(named -> named.getValue().stream().map(value -> Map.entry(named.getKey(), value)))
                 .sorted(Comparator.comparingLong(named -> named.getValue().arrival()))
-                .forEach(named -> write(out.text(named.getKey()), named.getValue(), format));
+                .forEach(named -> write(out.text(named.getKey()), ranked(named.getValue(), order), format));
         signalIds.writeTo(out, format == Format.WITH_RUNS);
+    }
+
+    /** Only the order is stored, because the numbers depend on the snapshot from which a state was restored. */
+    private static Value ranked(Value value, long[] order) {
+        return value.at(Arrays.binarySearch(order, value.arrival()));
     }
 
     private static void write(PackedWriter out, Value value, Format format) {
@@ -328,7 +359,7 @@ public final class WaitTable {
             value.types().forEach(out::text);
         }
         if (format == Format.WITH_RUNS) {
-            out.bytes(value.run());
+            out.bytes(value.run()).unsigned(value.arrival());
         }
     }
 
@@ -338,7 +369,7 @@ public final class WaitTable {
             dueMillis.put(in.unsignedInt(), in.signed());
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
-            taken.put(in.unsignedInt(), read(in, format));
+            hold(in.unsignedInt(), read(in, format), format);
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
             keptAs(in.text()).add(read(in, format));
@@ -351,6 +382,10 @@ public final class WaitTable {
         List<String> types = Stream.generate(in::text)
                 .limit(format == Format.PLAIN ? 0 : in.unsignedInt())
                 .toList();
-        return new Value(given, types, format == Format.WITH_RUNS ? in.bytes() : NO_RUN, arrivals++);
+        Value value = format == Format.WITH_RUNS
+                ? new Value(given, types, in.bytes(), in.unsigned())
+                : new Value(given, types, NO_RUN, arrivals);
+        arrivals = Math.max(arrivals, value.arrival() + 1);
+        return value;
     }
 }

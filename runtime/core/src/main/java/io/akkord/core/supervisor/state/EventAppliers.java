@@ -84,7 +84,7 @@ final class EventAppliers {
         on(
                 ClusterFeature.TYPED_SIGNALS,
                 GraphEvent.SignalReturned.class,
-                returned -> truth.waits.returnSignal(returned.task()));
+                returned -> truth.waits.returnSignal(returned.task(), SnapshotTail.formatOfWaits(truth)));
         on(ClusterFeature.RECORDED_RETRIES, GraphEvent.RetryScheduled.class, losses::retry);
         on(
                 ClusterFeature.CHECKED_REPLAY,
@@ -131,7 +131,9 @@ final class EventAppliers {
                 ClusterFeature.EXPOSED_VALUES,
                 GraphEvent.ValueExposed.class,
                 exposed -> truth.exposed.put(exposed.name(), exposed.value()));
-        on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
+        on(
+                GraphEvent.SignalTaken.class,
+                taken -> truth.waits.takeSignal(taken.task(), SnapshotTail.formatOfWaits(truth)));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         registerSchedule(truth.schedule);
 

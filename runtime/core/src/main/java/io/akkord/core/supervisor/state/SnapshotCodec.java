@@ -66,7 +66,7 @@ final class SnapshotCodec {
     }
 
     /** The oldest version that can hold the state. */
-    private static int versionOf(GraphTruth truth) {
+    static int versionOf(GraphTruth truth) {
         if (ClusterFeature.ATTRIBUTES.isIn(truth.version)) {
             return WITH_ATTRIBUTES;
         }

@@ -65,6 +65,10 @@ final class SnapshotTail {
         }
     }
 
+    static WaitTable.Format formatOfWaits(GraphTruth truth) {
+        return formatOfWaits(SnapshotCodec.versionOf(truth));
+    }
+
     private static WaitTable.Format formatOfWaits(int version) {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             return WaitTable.Format.WITH_RUNS;

@@ -1,0 +1,69 @@
+package io.akkord.core.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.api.GraphOptions;
+import io.akkord.api.Task;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.Sums;
+import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WaitTableTest {
+    private static final WaitTable.Format NEWEST = WaitTable.Format.WITH_RUNS;
+
+    /** Task 0 waits for the signal "a", and task 1 for "b". */
+    private final CompiledGraph graph = CompiledGraph.of(new GraphCompiler(
+                    Sums.encoder(), GraphOptions.DEFAULT.withoutFusion())
+            .extend(Map.of(
+                    "both", Task.gather(List.of(Task.awaiting("a", Long.class), Task.awaiting("b", Long.class))))));
+
+    private WaitTable received(String... names) {
+        WaitTable table = new WaitTable(graph);
+        for (int id = 0; id < names.length; id++) {
+            table.receive(id + 1, names[id], Given.of(new byte[] {1}), List.of());
+        }
+        return table;
+    }
+
+    private static byte[] bytes(WaitTable table, WaitTable.Format format) {
+        PackedWriter out = new PackedWriter();
+        table.writeTo(out, format);
+        return out.toBytes();
+    }
+
+    private WaitTable restored(WaitTable table, WaitTable.Format format) {
+        WaitTable copy = new WaitTable(graph);
+        copy.readFrom(new PackedReader(bytes(table, format)), format);
+        return copy;
+    }
+
+    @Test
+    void signalsThatAreHeldKeepTheirOrderInASnapshot() {
+        WaitTable table = received("b", "a");
+        table.takeSignal(0, NEWEST);
+        table.takeSignal(1, NEWEST);
+
+        WaitTable copy = restored(table, NEWEST);
+
+        assertThat(copy.arrivalOf(1)).isLessThan(copy.arrivalOf(0));
+    }
+
+    @Test
+    void aSignalReturnsToTheSamePlaceWithAndWithoutASnapshot() {
+        for (WaitTable.Format format : WaitTable.Format.values()) {
+            WaitTable table = received("b", "a", "b", "a");
+            table.takeSignal(0, format);
+            WaitTable copy = restored(table, format);
+
+            table.returnSignal(0, format);
+            copy.returnSignal(0, format);
+
+            assertThat(bytes(copy, format)).as(format.name()).isEqualTo(bytes(table, format));
+        }
+    }
+}
