@@ -111,6 +111,11 @@ public final class Catalogue {
 
     private void leave(CatalogueCommand.LeaveGraph leave) {
         quotas.closed(leave.graph());
+        if (refusal.isEmpty() && !isOpen(leave.graph()) && !state.closed().containsKey(leave.graph())) {
+            // A supervisor has crashed after the graph's end without ever having entered it, and it must still be
+            // pruned.
+            register.open(leave.graph(), () -> {});
+        }
         if (isOpen(leave.graph())) {
             waker.stopped(leave.graph());
             register.close(new CatalogueEvent.GraphClosed(leave.graph(), leave.outcome(), leave.endedMillis()));

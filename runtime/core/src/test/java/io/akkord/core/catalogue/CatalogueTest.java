@@ -83,6 +83,19 @@ class CatalogueTest implements CatalogueHost, Timers {
         assertThat(writes).isEmpty();
     }
 
+    @Test
+    void aGraphThatHasEndedWithoutBeingEnteredIsPrunedToo() {
+        catalogue.load(List.of("new"), Map.of());
+        catalogue.start();
+
+        List.of("unseen", "new")
+                .forEach(graph ->
+                        catalogue.handle(new CatalogueCommand.LeaveGraph(graph, "CANCELLED", 1, replies::add)));
+        ticks.remove().run();
+
+        assertThat(pruned).containsExactly("unseen");
+    }
+
     private void enter(String graph) {
         catalogue.handle(new CatalogueCommand.EnterGraph(graph, replies::add));
     }
