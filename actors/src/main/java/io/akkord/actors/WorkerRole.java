@@ -16,6 +16,7 @@ import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.WorkerCommand;
 import java.util.List;
@@ -69,6 +70,7 @@ final class WorkerRole {
                 "akkord-lease",
                 NodeRuntime.CONTROL);
         host.leases().askBy(registration -> lease.tell(new LeaseKeeper.Ask(registration)));
+        host.onLoadChange(() -> lease.tell(new LeaseKeeper.LoadChanged()));
     }
 
     private static Set<String> rolesAndLabels(Set<String> roles, NodeSettings settings) {
@@ -107,7 +109,7 @@ final class WorkerRole {
 
         @Override
         public void registrationEnded(long registration) {
-            host.leases().ended(registration);
+            host.registrationEnded(registration);
             worker.tell(new WorkerMessage.RegistrationEnded(registration));
         }
 
@@ -129,6 +131,11 @@ final class WorkerRole {
         @Override
         public List<StuckBody> stuckBodies() {
             return host.stuckBodies();
+        }
+
+        @Override
+        public LoadByCoordinator load() {
+            return host.load();
         }
 
         @Override

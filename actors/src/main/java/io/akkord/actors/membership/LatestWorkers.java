@@ -2,6 +2,7 @@ package io.akkord.actors.membership;
 
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +13,11 @@ public final class LatestWorkers {
     private volatile Roster latest = new Roster(0, List.of(), Set.of(), List.of(), List.of());
     private final AtomicLong lost = new AtomicLong();
     private final WorkerRotation rotation = new WorkerRotation();
+    private final ClusterLoad loads = new ClusterLoad();
+
+    public ClusterLoad loads() {
+        return loads;
+    }
 
     /** The order in which the graphs of this coordinator see the workers. */
     public WorkerRotation rotation() {

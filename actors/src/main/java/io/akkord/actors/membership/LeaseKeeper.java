@@ -42,6 +42,9 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
     /** Asks for a heartbeat under this registration at once. */
     public record Ask(long registration) implements LeaseReply.Local {}
 
+    /** The worker has measured another load. */
+    public record LoadChanged() implements LeaseReply.Local {}
+
     private record Due(Runnable action) implements LeaseReply.Local {}
 
     private record WorkerEnded() implements LeaseReply.Local {}
@@ -96,6 +99,7 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
         return newReceiveBuilder()
                 .onMessage(Due.class, due -> run(due.action()))
                 .onMessage(Ask.class, ask -> run(() -> client.confirm(ask.registration())))
+                .onMessage(LoadChanged.class, changed -> run(client::loadChanged))
                 .onMessage(Announce.class, announce -> run(client::announceLeave))
                 .onMessage(Stop.class, stop -> Behaviors.stopped())
                 .onMessage(

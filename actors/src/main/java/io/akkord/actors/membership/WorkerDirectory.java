@@ -77,6 +77,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
                         lease,
                         System.currentTimeMillis() * 1000),
                 new TickTimers(),
+                latest.loads(),
                 new NodePort(new NonMembers(isMember), executing, latest));
         ActorRef<DirectoryCommand> self = context.getSelf();
         connections.receive(

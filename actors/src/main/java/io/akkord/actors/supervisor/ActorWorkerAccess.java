@@ -12,6 +12,7 @@ import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.supervisor.host.WorkerAccess;
@@ -33,6 +34,11 @@ final class ActorWorkerAccess implements WorkerAccess {
     @Override
     public Roster roster() {
         return environment.workers().get();
+    }
+
+    @Override
+    public ClusterLoad loads() {
+        return environment.workers().loads();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.JournalPositions;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.core.admin.WorkerActivity;
@@ -20,6 +21,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.WorkerCore;
@@ -79,6 +81,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
 
     private final SpaceGauge space;
     private final Provisions provisions;
+    private final JournalPositions positions;
     private final TaskEnvironment environment;
     private final List<WorkerDeath> foundDead;
     private final ExecutingFile executing;
@@ -96,6 +99,8 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     private final AdaptiveTimeout coordinatorTimeout;
     private long lastIncarnation;
     private volatile Runnable beforeStoring = () -> {};
+    private volatile Runnable onLoadChange = () -> {};
+    private volatile LoadByCoordinator load = LoadByCoordinator.NONE;
     private volatile boolean closing;
     private volatile boolean closed;
 
@@ -121,6 +126,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
                 new SpillLog(worker.workingMemory()),
                 () -> storeWaits().repeat("", this::stateFolder));
+        this.positions = provisions.shared(JournalPositions.class, JournalPositions::new);
         this.environment = new TaskEnvironment(provisions, slots::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
         this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
@@ -340,6 +346,28 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     @Override
     protected GatedTasks gated() {
         return gated;
+    }
+
+    public void registrationEnded(long registration) {
+        leases().ended(registration);
+        positions.clear();
+    }
+
+    public LoadByCoordinator load() {
+        return load;
+    }
+
+    public void onLoadChange(Runnable listener) {
+        onLoadChange = listener;
+    }
+
+    /** Reports stalled tasks to their supervisors, and a change of the load to its listener. */
+    void surveyLoad() {
+        LoadByCoordinator before = load;
+        locked(() -> load = core.surveyLoad(leases()::registrationOf));
+        if (!load.equals(before)) {
+            onLoadChange.run();
+        }
     }
 
     StuckBodies stuck() {

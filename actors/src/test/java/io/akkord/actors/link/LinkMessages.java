@@ -7,6 +7,8 @@ import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Deviation;
@@ -21,6 +23,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** One sample of every message that travels on a link. */
 public final class LinkMessages {
@@ -80,6 +83,7 @@ public final class LinkMessages {
                 new ToWorker.Release(ints(Integer.MAX_VALUE, 0)),
                 new ToWorker.Cancel(ints()),
                 new ToWorker.Unwanted(7),
+                new ToWorker.Yield(3, new int[] {7, 9}, true),
                 new ToWorker.Retract(7),
                 new ToWorker.HandBack(),
                 new ToWorker.KeepResults(ints(3, 9), ints(1, 1)),
@@ -137,6 +141,13 @@ public final class LinkMessages {
                         Deviation.THROWS),
                 new ToSupervisor.Exposed(7, 3, "state", new byte[] {10, 0}),
                 new ToSupervisor.AwaitsStore("it is read-only"),
+                new ToSupervisor.Backlog(
+                        new int[] {7},
+                        new int[] {1},
+                        new int[] {4},
+                        Load.NONE.plus(new Footprint(true, Map.of("gpu", 2)), 3),
+                        64),
+                new ToSupervisor.Yielded(3, new int[] {7}, new int[] {1}),
                 new ToSupervisor.Candidates(2, List.of(new LambdaCandidate("Shop.java:12", 77))),
                 new ToSupervisor.RetryWanted(
                         new ToSupervisor.Failed(7, 3, 1, Failure.of("java.io.IOException", "away"))));

@@ -18,6 +18,8 @@ import io.akkord.core.explain.Explanation;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
 import io.akkord.core.message.Failure;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
@@ -298,6 +300,7 @@ public final class RemoteMessages {
                 new DirectoryCommand.Register(worker("w-1"), 5, lease),
                 new DirectoryCommand.Heartbeat("w-1", 77, -5, lease),
                 new DirectoryCommand.Announce("w-1", 7),
+                new DirectoryCommand.Occupied("w-1", 7, Load.NONE.plus(new Footprint(true, Map.of("gpu", 2)), 3)),
                 new DirectoryCommand.Stuck(
                         "w-1",
                         7,

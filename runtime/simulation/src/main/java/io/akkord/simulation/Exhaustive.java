@@ -76,9 +76,10 @@ public final class Exhaustive {
                 new Exhaustive(
                         "lost-results", scenario(8, supervisorsCrash.with(FaultKind.RESULT_LOSS, often / 8), 100)),
                 new Exhaustive("leaving", scenario(5, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
-                new Exhaustive("leaving-again", scenario(11, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
+                new Exhaustive("leaving-again", scenario(9, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("parting", scenario(6, FaultRates.NONE.with(FaultKind.PARTING, often), 8)),
                 new Exhaustive("store-outage", scenario(2, FaultRates.NONE.with(FaultKind.STORE_OUTAGE, often / 8), 8)),
+                new Exhaustive("crowded", scenario(1, FaultRates.NONE.with(FaultKind.NEIGHBOUR, often), 8)),
                 new Exhaustive("upgrade", scenario(5, upgrade, 8)),
                 new Exhaustive("workflow", growing(scenario(19, upgrade, 8), Scenario.WORKFLOW)));
     }

@@ -27,7 +27,7 @@ class MutantsTest {
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
             new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
-            new Kill("old-epoch-at-supervisor", 1052, Invariant.GRAPH_ENDS),
+            new Kill("old-epoch-at-supervisor", 316, Invariant.GRAPH_ENDS),
             new Kill("old-incarnation-at-peer", 52, Invariant.GRAPH_ENDS),
             new Kill("unordered-frames", 28, Invariant.EXPOSED_IS_LATEST),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
@@ -67,6 +67,10 @@ class MutantsTest {
             new Kill("unheld-reply", 7, Invariant.COMMITTED_BEFORE_TOLD),
             new Kill("late-wake-up", 64, Invariant.WOKEN_IN_TIME),
             new Kill("pruned-while-passivated", 3, Invariant.UNFINISHED_IS_KEPT),
+            new Kill("ignored-retract", 1, Invariant.NO_SLOT_IDLES),
+            new Kill("unpublished-joiner", 1, Invariant.NO_SLOT_IDLES),
+            new Kill("silent-backlog", 1, Invariant.NO_SLOT_IDLES),
+            new Kill("false-yield", 1, Invariant.IMPURE_IS_ONCE),
             new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
             new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
 
@@ -84,7 +88,7 @@ class MutantsTest {
 
     /** Effects have to wait at a worker whose machine sleeps, which is rare among all faults. */
     @ParameterizedTest
-    @CsvSource({"sleeping-lease, 16", "trusted-lease, 14"})
+    @CsvSource({"sleeping-lease, 418", "trusted-lease, 16"})
     void aLeaseThatIsTrustedForTooLongIsFoundWhereWorkersAreSuspended(String name, long seed) {
         Mutant mutant = MutantCatalogue.all().stream()
                 .filter(each -> each.name().equals(name))

@@ -21,12 +21,13 @@ class SoakTest {
     private static final int PARTING_SEEDS = 100;
 
     private static final int SUSPEND_SEEDS = 50;
+    private static final int CROWDED_SEEDS = 80;
 
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** The first seed in which a call is suspended, which is the rarest event. */
-    private static final long SUSPENDS_A_CALL = 504;
+    /** The first seeds with the rarest events: retries are expedited, and a call is suspended. */
+    private static final long[] RARE_SEEDS = {352, 504};
 
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
@@ -45,9 +46,11 @@ class SoakTest {
                         : 0;
             }
         }
-        Soak.Schedule rare = soak.run(SUSPENDS_A_CALL);
-        assertThat(rare.violation()).as(soak.commandFor(SUSPENDS_A_CALL)).isEmpty();
-        rare.events().forEach(event -> happened.add(event.getClass()));
+        for (long seed : RARE_SEEDS) {
+            Soak.Schedule rare = soak.run(seed);
+            assertThat(rare.violation()).as(soak.commandFor(seed)).isEmpty();
+            rare.events().forEach(event -> happened.add(event.getClass()));
+        }
         assertThat(blamed).as("bodies that ran when their worker was lost").isPositive();
         assertThat(copied).as("copies of stragglers").isPositive();
         assertThat(happened)
@@ -116,6 +119,22 @@ class SoakTest {
                     .count();
         }
         assertThat(lost).as("workers that were given up").isPositive();
+    }
+
+    @Test
+    void tasksMoveAwayFromOccupiedWorkersUnderAllFaults() {
+        Soak soak = new Soak(FaultSet.CROWDED);
+        int moved = 0;
+        for (long seed = 1; seed <= CROWDED_SEEDS; seed++) {
+            Soak.Schedule schedule = soak.run(seed);
+            assertThat(schedule.violation()).as(soak.commandFor(seed)).isEmpty();
+            for (GraphEvent event : schedule.events()) {
+                moved += event instanceof GraphEvent.TasksDispatched dispatched
+                        ? count(dispatched.reasons(), GraphEvent.TasksDispatched.REASON_MOVED)
+                        : 0;
+            }
+        }
+        assertThat(moved).as("tasks that moved").isGreaterThan(CROWDED_SEEDS);
     }
 
     private static int count(byte[] column, byte value) {

@@ -49,6 +49,7 @@ public enum ClusterFeature {
     DECLARED_NAMES(4, "workflows and steps with declared names"),
     FURTHER_RUNS(4, "further runs under one name, and updates"),
     WORKFLOW_RESET(4, "running a workflow again from a step"),
+    LOAD_REPORTS(4, "reports of the load and the stalled tasks of workers"),
     ;
 
     private final int version;

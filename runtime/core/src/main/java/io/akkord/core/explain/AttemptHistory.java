@@ -199,7 +199,7 @@ final class AttemptHistory {
             case TasksDispatched.REASON_FIRST -> Reason.FIRST;
             case TasksDispatched.REASON_LOST -> Reason.LOST;
             case TasksDispatched.REASON_LINEAGE -> Reason.LINEAGE;
-            case TasksDispatched.REASON_STOLEN -> Reason.STOLEN;
+            case TasksDispatched.REASON_STOLEN, TasksDispatched.REASON_MOVED -> Reason.STOLEN;
             case TasksDispatched.REASON_SPECULATIVE -> Reason.SPECULATIVE;
             default -> Reason.OTHER;
         };

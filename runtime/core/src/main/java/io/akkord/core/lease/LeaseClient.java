@@ -3,6 +3,7 @@ package io.akkord.core.lease;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.Load;
 import io.akkord.core.message.DurationText;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
@@ -21,6 +22,9 @@ import java.util.TreeMap;
 public final class LeaseClient {
     /** A heartbeat that is sent this late shows that the process is overloaded. */
     private static final Duration STARVED = Duration.ofMillis(500);
+
+    /** The report that a load has gone may be lost, so it is sent this often. */
+    private static final int LOAD_REPETITIONS = 20;
 
     public record Settings(WorkerInfo worker, Duration heartbeat, Duration orphanAfter) {}
 
@@ -56,6 +60,8 @@ public final class LeaseClient {
         long lastRegistration;
         long heardAt;
         boolean isAnswerMissing;
+        Load toldLoad = Load.NONE;
+        int loadRepetitions;
 
         Coordinator(String address, long uid, Recipient<DirectoryCommand> directory) {
             this.uid = uid;
@@ -200,10 +206,25 @@ public final class LeaseClient {
             return;
         }
         sendHeartbeat(coordinator);
+        reportLoad(coordinator, coordinator.loadRepetitions > 0);
         coordinator.isAnswerMissing = true;
         announce(coordinator);
         if (hadStuckBodies) {
             coordinator.directory.tell(new DirectoryCommand.Stuck(workerId, coordinator.registration, stuck));
+        }
+    }
+
+    /** Tells the coordinators that are concerned that {@link LeaseHolder#load} has changed. */
+    public void loadChanged() {
+        coordinators.values().forEach(coordinator -> reportLoad(coordinator, false));
+    }
+
+    private void reportLoad(Coordinator to, boolean repeats) {
+        Load load = holder.load().unknownTo(to.registration);
+        if (to.registration != 0 && (repeats || !load.equals(to.toldLoad))) {
+            to.toldLoad = load;
+            to.loadRepetitions = load.equals(Load.NONE) ? to.loadRepetitions - 1 : LOAD_REPETITIONS;
+            port.sendHeartbeat(to.directory, new DirectoryCommand.Occupied(workerId, to.registration, load), false);
         }
     }
 

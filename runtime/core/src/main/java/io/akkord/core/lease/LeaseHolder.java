@@ -3,6 +3,7 @@ package io.akkord.core.lease;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.load.LoadByCoordinator;
 import java.util.List;
 
 /** A worker, as its {@link LeaseClient} sees it. */
@@ -37,5 +38,10 @@ public interface LeaseHolder {
     /** Returns what earlier workers on this machine were executing when their processes ended. */
     default List<WorkerDeath> foundDead() {
         return List.of();
+    }
+
+    /** Returns the load that the worker has measured last. */
+    default LoadByCoordinator load() {
+        return LoadByCoordinator.NONE;
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.core.lease;
 
 import io.akkord.core.liveness.LeaseAnswer;
+import io.akkord.core.load.LoadByCoordinator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -59,6 +60,11 @@ public final class LeaseTimes {
     /** The supervisor of a graph is on the coordinator that gave this registration. */
     public synchronized void linked(String graph, long registration) {
         registrations.put(graph, registration);
+    }
+
+    /** Returns the registration under which a graph is linked. */
+    public synchronized long registrationOf(String graph) {
+        return registrations.getOrDefault(graph, LoadByCoordinator.NOBODY);
     }
 
     public synchronized void forget(String graph) {

@@ -6,6 +6,7 @@ import io.akkord.core.liveness.LeaseTable;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
@@ -63,6 +64,7 @@ public final class WorkerRegistry {
     private final Settings settings;
     private final Timers timers;
     private final Port port;
+    private final ClusterLoad loads;
     private final LeaseTable leases;
     private final AdaptiveTimeout timeout;
     private final DeathRegister deaths;
@@ -75,7 +77,8 @@ public final class WorkerRegistry {
     private boolean isSleeping;
 
     /** While a timer's action runs, {@link Timers#nanos} should be the time when it fired, since later heartbeats may still be queued. */
-    public WorkerRegistry(Settings settings, Timers timers, Port port) {
+    public WorkerRegistry(Settings settings, Timers timers, ClusterLoad loads, Port port) {
+        this.loads = loads;
         this.settings = settings;
         this.timers = timers;
         this.port = port;
@@ -96,6 +99,8 @@ public final class WorkerRegistry {
         } else if (command instanceof DirectoryCommand.Stuck report) {
             publishIf(leases.isValid(report.workerId(), report.registration())
                     && stuck.told(report.workerId(), report.bodies()));
+        } else if (command instanceof DirectoryCommand.Occupied report) {
+            loads.reported(report.workerId(), report.registration(), report.load());
         } else if (command instanceof DirectoryCommand.AskToLeave ask) {
             ask.replyTo().tell(leaveRequests.ask(ask.node(), leases.workers()));
         } else if (command instanceof DirectoryCommand.Leave leave) {
@@ -216,7 +221,7 @@ public final class WorkerRegistry {
 
     private void publish() {
         version++;
-        port.publish(roster());
+        loads.follow(roster(), port::publish);
     }
 
     public Roster roster() {

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Spreads small graphs over the workers. A graph prefers the first of equally loaded workers and does not see the load of other graphs, so
+ * Spreads small graphs over the workers. A graph prefers the first of equally loaded workers, and several graphs may choose at once, so
  * each gets the workers in a rotated order. Graphs that follow each other without overlap keep the same order, and so a warm worker.
  * Safe for use by several threads.
  */

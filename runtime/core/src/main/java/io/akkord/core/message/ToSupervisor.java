@@ -2,6 +2,7 @@ package io.akkord.core.message;
 
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LambdaCandidate;
+import io.akkord.core.load.Load;
 import java.util.List;
 
 /**
@@ -31,7 +32,9 @@ public sealed interface ToSupervisor
                 ToSupervisor.Exposed,
                 ToSupervisor.AwaitsStore,
                 ToSupervisor.Deviated,
-                ToSupervisor.Candidates {
+                ToSupervisor.Candidates,
+                ToSupervisor.Backlog,
+                ToSupervisor.Yielded {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -158,4 +161,19 @@ public sealed interface ToSupervisor
 
     /** The possible successors of a lambda that the last {@link OperationsChanged} has reported and that this worker lacks. */
     record Candidates(int operation, List<LambdaCandidate> lambdas) implements ToSupervisor {}
+
+    /**
+     * What has changed among the tasks that do not run although they have their inputs.
+     *
+     * @param stalled further tasks that wait for a thread or for resources and could move, the most urgent first
+     * @param attempts the attempt of each stalled task
+     * @param cleared tasks that were reported as stalled and no longer are
+     * @param polling all tasks that pause between two polls, and so occupy nothing
+     * @param stepThreads the number of declared steps that the worker runs at once
+     */
+    record Backlog(int[] stalled, int[] attempts, int[] cleared, Load polling, int stepThreads)
+            implements ToSupervisor {}
+
+    /** Answers {@link ToWorker.Yield}. These attempts are over, and none of them has begun unless it is a declared workflow. */
+    record Yielded(int request, int[] tasks, int[] attempts) implements ToSupervisor {}
 }

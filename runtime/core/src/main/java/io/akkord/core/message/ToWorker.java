@@ -37,7 +37,8 @@ public sealed interface ToWorker
                 ToWorker.DefineExchange,
                 ToWorker.ForgetExchange,
                 ToWorker.FetchInputs,
-                ToWorker.Unwanted {
+                ToWorker.Unwanted,
+                ToWorker.Yield {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -191,4 +192,11 @@ public sealed interface ToWorker
 
     /** An effect was cancelled after its dispatch. Its attempt goes on, and may ask for this. */
     record Unwanted(int task) implements ToWorker {}
+
+    /**
+     * Asks for stalled tasks, because another worker has a free slot. The answer is {@link ToSupervisor.Yielded}.
+     *
+     * @param withWaiting whether the tasks that wait for inputs are wanted too, because they would stall next
+     */
+    record Yield(int request, int[] tasks, boolean withWaiting) implements ToWorker {}
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The recorded retries of the tasks that have not ended, and the attempts of effects that a pause has taken back. Only events change it. */
+/** The recorded retries of the tasks that have not ended, and the attempts of effects that a pause or a move has taken back. Only events change it. */
 public final class RetryTable {
 
     /**
@@ -53,12 +53,12 @@ public final class RetryTable {
         return failures(task) > 0 && Objects.requireNonNull(byTask.get(task)).dueMillis() != 0;
     }
 
-    /** A pause has taken an attempt of an effect back before it started. */
+    /** A pause or a move has taken an attempt of an effect back before it started. */
     public void recalled(int task) {
         recalls.merge(task, 1, Integer::sum);
     }
 
-    /** Whether a pause has taken an effect back, and none of its so many attempts is under way or has an unknown outcome. */
+    /** Whether an effect was taken back, and none of its so many attempts is under way or has an unknown outcome. */
     public boolean isRecalled(int task, int attempts) {
         return recalls.containsKey(task) && recalls.get(task) + failures(task) == attempts;
     }

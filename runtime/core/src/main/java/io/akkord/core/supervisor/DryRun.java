@@ -9,6 +9,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class DryRun {
     public int begin(int task) {
         int attempt = state().tasks().attempt(task) + 1;
         state.beginEvent();
-        state.dispatch(task, worker, attempt);
+        state.dispatch(task, worker, attempt, GraphEvent.TasksDispatched.REASON_FIRST);
         return attempt;
     }
 

@@ -11,6 +11,7 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Decision;
@@ -161,6 +162,7 @@ public final class GraphScheduler {
                 adoption,
                 arrivals,
                 stealing,
+                dispatcher.balancer(),
                 changedCode,
                 leaving,
                 links,
@@ -254,6 +256,7 @@ public final class GraphScheduler {
     /** Decides that a further run begins, which needs another scheduler. All earlier decisions must be committed. */
     public Decision beginRun(NextRun next, long wallMillis) {
         arrivals.closeGraph(List.of());
+        balancer().close();
         List<GraphEvent> events = next.events(state, waits.numberToStore(), wallMillis);
         events.forEach(truth::apply);
         return new Decision(events, recorder.take().instructions());
@@ -333,6 +336,7 @@ public final class GraphScheduler {
      * an epoch of its own; those after it leave the journal alone.
      */
     private void closeGraph() {
+        balancer().close();
         truth.pending().clear();
         List<WorkerInfo> coming = presentChanged ? present : List.of();
         presentChanged = false;
@@ -388,6 +392,7 @@ public final class GraphScheduler {
         }
         ending.settle();
         cleanUps.tellUnwanted();
+        dispatcher.balance(nowNanos, !isPaused() && !holdsDispatch.getAsBoolean());
         passivation.advance(wallMillis);
     }
 
@@ -471,6 +476,16 @@ public final class GraphScheduler {
     /** Holds the graph to a part of its owner's slots. */
     public SlotShare share() {
         return dispatcher.share();
+    }
+
+    /** Shares the graph's load with other graphs, and moves its stalled tasks. */
+    public Balancer balancer() {
+        return dispatcher.balancer();
+    }
+
+    /** Whether a decision could put a free slot to use, although no message has arrived. */
+    public boolean mayUseFreeSlot(long nowNanos) {
+        return !state.isEnded() && dispatcher.mayUseFreeSlot(nowNanos);
     }
 
     /** Where single tasks stand. */

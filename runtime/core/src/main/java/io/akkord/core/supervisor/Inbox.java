@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.decision.ExecutingTasks;
 import io.akkord.core.supervisor.decision.Instruction;
@@ -30,6 +31,7 @@ final class Inbox {
     private final Adoption adoption;
     private final WorkerArrivals arrivals;
     private final Stealing stealing;
+    private final Balancer balancer;
     private final ChangedCode changedCode;
     private final WorkerDrain leaving;
     private final BrokenLinks links;
@@ -44,6 +46,7 @@ final class Inbox {
             Adoption adoption,
             WorkerArrivals arrivals,
             Stealing stealing,
+            Balancer balancer,
             ChangedCode changedCode,
             WorkerDrain leaving,
             BrokenLinks links,
@@ -57,6 +60,7 @@ final class Inbox {
         this.adoption = adoption;
         this.arrivals = arrivals;
         this.stealing = stealing;
+        this.balancer = balancer;
         this.changedCode = changedCode;
         this.leaving = leaving;
         this.calls = calls;
@@ -85,6 +89,7 @@ final class Inbox {
 
     private void take(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
         if (message instanceof ToSupervisor.Completed completed) {
+            balancer.neighbours().served(session.worker);
             reports.completed(session.worker, completed.completions());
         } else if (message instanceof ToSupervisor.Failed failed) {
             reports.failed(session.worker, failed, wallMillis);
@@ -136,6 +141,11 @@ final class Inbox {
             leaving.kept(session, kept);
         } else if (message instanceof ToSupervisor.Retracted retracted) {
             stealing.retracted(session, retracted);
+        } else if (message instanceof ToSupervisor.Backlog backlog) {
+            balancer.reported(session, backlog, nowNanos);
+        } else if (message instanceof ToSupervisor.Yielded yielded) {
+            int[] tasks = stealing.takeBack(session.worker, yielded.tasks(), yielded.attempts());
+            balancer.yielded(session, yielded.request(), tasks, nowNanos);
         } else if (message instanceof ToSupervisor.Refused refused) {
             stealing.takeBack(session.worker, refused.tasks(), refused.attempts());
         }

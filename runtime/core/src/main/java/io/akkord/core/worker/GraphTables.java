@@ -49,6 +49,8 @@ final class GraphTables {
 
     private void defineOperations(WorkerGraph graph, ToWorker.DefineOperations define) {
         for (int i = 0; i < define.operations().size(); i++) {
+            graph.workflowOperations.set(
+                    define.first() + i, define.operations().get(i).isWorkflow());
             graph.stepOperations.set(
                     define.first() + i,
                     hasStepThreads && define.operations().get(i).isStep());

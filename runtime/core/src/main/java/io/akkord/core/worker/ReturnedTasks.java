@@ -1,13 +1,16 @@
 package io.akkord.core.worker;
 
+import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.dataflow.InputFlow;
 import io.akkord.core.worker.state.CodeCheck;
 import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -38,6 +41,38 @@ final class ReturnedTasks {
         port.toSupervisor(graph.id, new ToSupervisor.Retracted(tasks, attempts));
     }
 
+    /** Gives back those of the named tasks that still wait. */
+    void yieldTasks(WorkerGraph graph, ToWorker.Yield request) {
+        List<TaskRow> rows = new ArrayList<>();
+        for (int task : request.tasks()) {
+            LocalTask local = graph.find(task);
+            TaskRow row = local == null ? null : local.row;
+            if (row != null) {
+                row.isStalled = false;
+                if (row.mayBeYielded()) {
+                    rows.add(row);
+                }
+            }
+        }
+        IntList tasks = new IntList();
+        IntList attempts = new IntList();
+        rows.forEach(row -> takeOut(row, tasks, attempts));
+        if (request.withWaiting() && !rows.isEmpty()) {
+            takeOut(graph, row -> canFollow(row, rows.get(0).options()), tasks, attempts);
+        }
+        port.toSupervisor(graph.id, new ToSupervisor.Yielded(request.request(), tasks.toArray(), attempts.toArray()));
+    }
+
+    /** Whether a task waits for inputs, and may run wherever a task with the given options may. */
+    private static boolean canFollow(TaskRow row, TaskOptions moved) {
+        TaskOptions own = row.options();
+        return row.state == TaskRow.State.WAITING
+                && !row.hasBegun()
+                && (own.node().isEmpty() || own.node().equals(moved.node()))
+                && (own.role().isEmpty() || own.role().equals(moved.role()))
+                && (own.resources().isEmpty() || own.resources().equals(moved.resources()));
+    }
+
     /** Code was accepted that is not here: what has not started goes back; what runs had the graph's code when it began. */
     void giveBackChanged(WorkerGraph graph) {
         IntList tasks = new IntList();
@@ -65,7 +100,7 @@ final class ReturnedTasks {
     private ToSupervisor.Retracted takeUntried(WorkerGraph graph) {
         IntList tasks = new IntList();
         IntList attempts = new IntList();
-        takeOut(graph, row -> !hasBegun(row), tasks, attempts);
+        takeOut(graph, row -> !row.hasBegun(), tasks, attempts);
         return new ToSupervisor.Retracted(tasks.toArray(), attempts.toArray());
     }
 
@@ -87,19 +122,19 @@ final class ReturnedTasks {
                 new IntList());
     }
 
-    private static boolean hasBegun(TaskRow row) {
-        return row.state == TaskRow.State.STARTED || row.tries > 0 || row.waited != null;
-    }
-
     private void takeOut(WorkerGraph graph, Predicate<TaskRow> which, IntList tasks, IntList attempts) {
         for (LocalTask local : graph.withRows()) {
             TaskRow row = Objects.requireNonNull(local.row);
             if (which.test(row)) {
-                takeOut(graph, row);
-                tasks.add(row.task);
-                attempts.add(row.attempt);
+                takeOut(row, tasks, attempts);
             }
         }
+    }
+
+    private void takeOut(TaskRow row, IntList tasks, IntList attempts) {
+        takeOut(row.graph, row);
+        tasks.add(row.task);
+        attempts.add(row.attempt);
     }
 
     private void takeOut(WorkerGraph graph, TaskRow row) {

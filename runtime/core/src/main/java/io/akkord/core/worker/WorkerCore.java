@@ -1,6 +1,7 @@
 package io.akkord.core.worker;
 
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -14,6 +15,7 @@ import io.akkord.core.worker.dataflow.Subscriptions;
 import io.akkord.core.worker.dataflow.UnreachableWorkers;
 import io.akkord.core.worker.dataflow.WaitingBodies;
 import io.akkord.core.worker.slots.Bundle;
+import io.akkord.core.worker.slots.LoadSurvey;
 import io.akkord.core.worker.slots.Slots;
 import io.akkord.core.worker.slots.UnrecordedCompletions;
 import io.akkord.core.worker.slots.WorkerSettings;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,7 @@ public final class WorkerCore {
     private final UnreachableWorkers reachReports;
     private final ReturnedTasks givingBack;
     private final GraphTables tables;
+    private final LoadSurvey survey;
     private final BiConsumer<TaskRow, Outcome> tellEnded = this::succeeded;
 
     public WorkerCore(WorkerSettings settings, WorkerPort port) {
@@ -78,6 +82,7 @@ public final class WorkerCore {
         this.bodyEnds = new BodyCompletion(port, inputs, subscriptions, slots, unrecorded);
         this.executionReports = new ExecutionReports(port);
         this.reachReports = new UnreachableWorkers(port, sources);
+        this.survey = new LoadSurvey(settings, port, slots);
         this.givingBack = new ReturnedTasks(port, inputs);
         this.tables = new GraphTables(port, sources, givingBack, settings.stepThreads() > 0);
     }
@@ -120,6 +125,8 @@ public final class WorkerCore {
                     .ifPresent(row -> row.isUnwanted = true);
         } else if (message instanceof ToWorker.Retract retract) {
             givingBack.retract(graph, retract.most());
+        } else if (message instanceof ToWorker.Yield request) {
+            givingBack.yieldTasks(graph, request);
         } else if (message instanceof ToWorker.HandBack) {
             givingBack.handBack(graph);
         } else if (message instanceof ToWorker.Recall) {
@@ -135,6 +142,7 @@ public final class WorkerCore {
             close(graph);
         } else {
             tables.received(graph, message);
+            survey.useVersion(graph.version);
         }
     }
 
@@ -144,6 +152,7 @@ public final class WorkerCore {
         if (graph != null && anew) {
             early.keepFrom(graph, port.nanos());
             attempts.closed(graph);
+            survey.forget(graph);
             port.dropGraph(graphId);
         }
         return graph == null || anew ? new WorkerGraph(graphId, withNews::add) : graph;
@@ -174,6 +183,7 @@ public final class WorkerCore {
             waiting.callAgain(graph, true);
         }
         slots.permits().tellAgain(graph);
+        survey.forget(graph);
         graph.toldExecuting = ExecutionReports.NOTHING;
         graph.toldStoreWait = "";
         graph.toldUnreachable = Set.of();
@@ -182,6 +192,7 @@ public final class WorkerCore {
 
     private void close(WorkerGraph graph) {
         attempts.closed(graph);
+        survey.forget(graph);
         graphs.remove(graph.id);
         port.closeGraph(graph.id);
     }
@@ -298,6 +309,9 @@ public final class WorkerCore {
             exiting(row);
         } else {
             postponed(row);
+            if (!row.gone) {
+                row.graph.polling.add(row);
+            }
             port.retryLater(row, pauseMillis);
         }
     }
@@ -449,6 +463,15 @@ public final class WorkerCore {
         reachReports.tell(graphs.values());
         graphs.values().forEach(graph -> waiting.callAgain(graph, false));
         graphs.values().forEach(BodyMessages::forgetEnded);
+    }
+
+    /**
+     * Reports stalled tasks to their supervisors and returns the load. A worker in a cluster calls this ten times a second.
+     *
+     * @param registrations gives the registration under which a graph is linked
+     */
+    public LoadByCoordinator surveyLoad(ToLongFunction<String> registrations) {
+        return survey.run(graphs.values(), registrations);
     }
 
     /** Tasks that have not ended, of all graphs; they may wait for results of other workers. Linear in the graphs. */

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.ClusterLoad;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadByCoordinator;
+import io.akkord.core.load.WorkerLoad;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
@@ -27,6 +32,8 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
     private final AdaptiveTimeout timeout = new AdaptiveTimeout(ORPHAN_AFTER.toNanos());
     private final LeaseClient client =
             new LeaseClient(new LeaseClient.Settings(WORKER, Duration.ofMillis(500), ORPHAN_AFTER), this, this, this);
+    private final ClusterLoad loads = new ClusterLoad();
+    private LoadByCoordinator load = LoadByCoordinator.NONE;
     private WorkerRegistry registry = registry(1);
     private long now;
     private long confirmations;
@@ -34,7 +41,7 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
 
     private WorkerRegistry registry(long uid) {
         return new WorkerRegistry(
-                new WorkerRegistry.Settings("c", uid, Duration.ofSeconds(3), 100 * uid), this, roster -> {});
+                new WorkerRegistry.Settings("c", uid, Duration.ofSeconds(3), 100 * uid), this, loads, roster -> {});
     }
 
     private void send(DirectoryCommand command) {
@@ -74,6 +81,23 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
     }
 
     @Test
+    void aLostReportOfTheLoadIsRepeatedWithTheNextHeartbeat() {
+        Load foreign = Load.NONE.plus(Footprint.SLOT, 1);
+        WorkerLoad known = loads.of(WORKER.withRegistration(100));
+        load = new LoadByCoordinator(Map.of(100L, foreign.plus(foreign), 555L, foreign));
+        client.loadChanged();
+        passMillis(1);
+        assertThat(known.total()).isEqualTo(foreign);
+
+        isCut = true;
+        load = LoadByCoordinator.NONE;
+        client.loadChanged();
+        isCut = false;
+        passMillis(500);
+        assertThat(known.total()).isEqualTo(Load.NONE);
+    }
+
+    @Test
     void aLeaseIsConfirmedOnRequestBetweenHeartbeats() {
         client.confirm(100);
         passMillis(1);
@@ -98,7 +122,7 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
     void aWorkerAndACoordinatorOfOneNodeNeverGiveEachOtherUp() {
         client.removeCoordinator("c", 1);
         registry = new WorkerRegistry(
-                new WorkerRegistry.Settings(WORKER.node(), 2, Duration.ofSeconds(3), 200), this, roster -> {});
+                new WorkerRegistry.Settings(WORKER.node(), 2, Duration.ofSeconds(3), 200), this, loads, roster -> {});
         client.addCoordinator(WORKER.node(), 2, this::send);
         passMillis(500);
         told.clear();
@@ -191,5 +215,10 @@ class LeaseProtocolTest implements Timers, LeaseHolder, LeaseClient.Port {
     @Override
     public AdaptiveTimeout coordinatorTimeout() {
         return timeout;
+    }
+
+    @Override
+    public LoadByCoordinator load() {
+        return load;
     }
 }

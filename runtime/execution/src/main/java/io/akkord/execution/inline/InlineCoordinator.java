@@ -31,6 +31,7 @@ final class InlineCoordinator {
     final InlineDirectory directory;
     final InlineCatalogue catalogue;
     final WorkerRotation rotation = new WorkerRotation();
+
     private @Nullable SupervisorSettings settings;
     private final Map<String, InlineSupervisor> supervisors = new LinkedHashMap<>();
 

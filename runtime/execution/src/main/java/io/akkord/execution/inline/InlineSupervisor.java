@@ -7,6 +7,7 @@ import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.name.Stragglers;
 import io.akkord.core.name.UserNames;
 import io.akkord.core.protocol.CatalogueCommand;
@@ -202,6 +203,11 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
     @Override
     public Roster roster() {
         return coordinator.directory.roster();
+    }
+
+    @Override
+    public ClusterLoad loads() {
+        return coordinator.directory.loads();
     }
 
     @Override

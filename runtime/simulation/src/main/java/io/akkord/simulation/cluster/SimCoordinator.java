@@ -6,6 +6,7 @@ import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LocalWorkerFrame;
 import io.akkord.core.supervisor.host.SupervisorSettings;
@@ -34,6 +35,7 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
     private final SupervisorSettings settings;
     private final WorkerRegistry registry;
     private final WorkerRotation rotation = new WorkerRotation();
+    private final ClusterLoad loads = new ClusterLoad();
     private final @Nullable SimCatalogue catalogue;
     private final Map<World, SimSupervisor> supervisors = new LinkedHashMap<>();
     private Roster roster;
@@ -55,6 +57,7 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
                         this,
                         this::awakeTime,
                         isLively && cluster.seams().endsLeases()),
+                loads,
                 this);
         this.roster = registry.roster();
         this.catalogue = number > 0
@@ -168,6 +171,10 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
 
     Roster roster() {
         return roster;
+    }
+
+    ClusterLoad loads() {
+        return loads;
     }
 
     WorkerRotation rotation() {

@@ -34,6 +34,7 @@ public final class SimFaults {
                 .refuseWritesUntil(world.time().now() + 2 * SimRandom.SECOND));
         again(FaultKind.STANDSTILL, this::freezeCoordinator);
         again(FaultKind.PARTING, this::part);
+        again(FaultKind.NEIGHBOUR, () -> anyWorker(this::occupy));
         world.code().start(this::restartSome);
         world.time().after(world.plan().faultsUntil(), world::calmDown);
     }
@@ -103,6 +104,18 @@ public final class SimFaults {
             SimTrace.log(world, () -> worker.id() + " thaws");
             worker.thaw();
         });
+    }
+
+    /** One worker always stays free, so that tasks have somewhere to go. */
+    private void occupy(SimWorker worker) {
+        if (!worker.isOccupied()
+                && world.liveWorkers().stream()
+                                .filter(each -> !each.isOccupied())
+                                .count()
+                        > 1) {
+            SimTrace.log(world, () -> worker.id() + " is occupied");
+            worker.occupyFor(dice.nanos(SimRandom.SECOND / 2));
+        }
     }
 
     private void freezeCoordinator() {

@@ -5,6 +5,7 @@ import io.akkord.core.lease.LeaseHolder;
 import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.simulation.engine.SimProcess;
@@ -26,6 +27,7 @@ final class SimLeaseHolder implements LeaseHolder, LeaseClient.Port {
     private final LeaseTimes leases;
     private final SimTimers timers;
     private final long incarnation;
+    private LoadByCoordinator load = LoadByCoordinator.NONE;
     private final AdaptiveTimeout timeout = new AdaptiveTimeout(ORPHAN_AFTER.toNanos());
     private final Set<Long> coordinatorUids = new HashSet<>();
 
@@ -113,5 +115,15 @@ final class SimLeaseHolder implements LeaseHolder, LeaseClient.Port {
     @Override
     public AdaptiveTimeout coordinatorTimeout() {
         return timeout;
+    }
+
+    void measured(LoadByCoordinator now) {
+        load = now;
+        client.loadChanged();
+    }
+
+    @Override
+    public LoadByCoordinator load() {
+        return load;
     }
 }

@@ -87,6 +87,9 @@ final class SimSlots {
 
     /** Each free slot takes what is next. */
     void fill() {
+        if (worker.isOccupied()) {
+            return;
+        }
         while (busy < worker.spec().slots()) {
             Bundle.Share share = cluster.plan().bundles() ? worker.core().join(Long.MAX_VALUE, 1) : null;
             TaskRow row = share == null ? worker.core().take() : share.present();
@@ -303,7 +306,7 @@ final class SimSlots {
     private void succeed(TaskRow row, Outcome outcome) {
         worker.core().succeeded(row, outcome);
         boolean goesOn = cluster.plan().isExact() || cluster.dice().chance(0.7);
-        TaskRow next = goesOn ? worker.core().takeNext() : null;
+        TaskRow next = goesOn && !worker.isOccupied() ? worker.core().takeNext() : null;
         if (next != null) {
             give(next, null);
         }

@@ -2,6 +2,9 @@ package io.akkord.simulation.cluster;
 
 import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.liveness.SleeplessTime;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.protocol.LocalPeerFrame;
 import io.akkord.core.protocol.WorkerCommand;
@@ -42,6 +45,7 @@ public final class SimWorker extends SimProcess {
 
     private boolean flushAsked;
     private @Nullable Runnable whenLeft;
+    private long occupiedUntil;
     private long ticks;
     private long flushes;
 
@@ -87,6 +91,15 @@ public final class SimWorker extends SimProcess {
     /** The bodies that begin from now on throw at once. */
     public void breakDown() {
         port.slots().breakDown();
+    }
+
+    /** No task begins for this time, as if the tasks of another coordinator had all slots. */
+    void occupyFor(long nanos) {
+        occupiedUntil = cluster.time().now() + nanos;
+    }
+
+    boolean isOccupied() {
+        return cluster.time().now() < occupiedUntil;
     }
 
     WorkerSpec spec() {
@@ -240,6 +253,12 @@ public final class SimWorker extends SimProcess {
         if (++ticks % TICKS_A_SECOND == 0) {
             core.reportExecuting();
         }
+        LoadByCoordinator load = core.surveyLoad(leases::registrationOf);
+        lease.measured(
+                isOccupied() && !load.equals(LoadByCoordinator.NONE)
+                        ? new LoadByCoordinator(
+                                Map.of(LoadByCoordinator.NOBODY, Load.NONE.plus(Footprint.SLOT, spec.slots())))
+                        : load);
         leaveIfItMay();
         core.report();
         lease.findCoordinators();

@@ -7,6 +7,7 @@ import io.akkord.core.link.Payload;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LocalSupervisorFrame;
@@ -47,6 +48,11 @@ final class SimWorkerAccess implements WorkerAccess {
     @Override
     public Roster roster() {
         return home.roster();
+    }
+
+    @Override
+    public ClusterLoad loads() {
+        return home.loads();
     }
 
     @Override

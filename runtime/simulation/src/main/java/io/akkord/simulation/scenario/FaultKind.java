@@ -22,5 +22,7 @@ public enum FaultKind {
     /** The coordinator stands still. */
     STANDSTILL,
     /** Two workers lose each other. */
-    PARTING
+    PARTING,
+    /** The tasks of another coordinator take all slots of a worker. */
+    NEIGHBOUR
 }

@@ -22,19 +22,26 @@ public enum FaultSet {
     /** Nothing goes wrong, but two workers that see everybody else do not reach each other, some for good. */
     PARTING,
     /** All of these, everything at once, and lost results and damaged checkpoints too. */
-    ALL;
+    ALL,
+    /** As {@link #ALL}, while other graphs keep taking all slots of a worker, so that many tasks move. */
+    CROWDED;
 
     private static final long OFTEN = 30 * SimRandom.MILLI;
     /** Who stands still is replaced only by those that do not. */
     private static final long NOW_AND_THEN = 300 * SimRandom.MILLI;
 
+    boolean hasAll() {
+        return this == ALL || this == CROWDED;
+    }
+
     Weather weather(Weather drawn) {
-        return this == ALL || this == NETWORK ? drawn : Weather.FINE;
+        return hasAll() || this == NETWORK ? drawn : Weather.FINE;
     }
 
     FaultRates troubles(FaultRates drawn) {
         return switch (this) {
             case ALL -> drawn;
+            case CROWDED -> drawn.with(FaultKind.NEIGHBOUR, OFTEN);
             case NONE, NETWORK -> FaultRates.NONE;
             case LEAVING -> atLeast(OFTEN, FaultKind.LEAVE, drawn);
             case STANDSTILL -> atLeast(OFTEN, FaultKind.STANDSTILL, drawn);

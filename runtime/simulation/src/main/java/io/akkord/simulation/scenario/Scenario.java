@@ -66,7 +66,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         int tasks = 1 + dice.between(0, dice.oneOf(4, 30, 199));
         Traits drawn = traits(dice);
         Traits traits = faults == FaultSet.SUSPEND ? Traits.EFFECTS : drawn;
-        int workers = dice.between(1, 5);
+        int workers = dice.between(faults == FaultSet.CROWDED ? 2 : 1, 5);
         int slots = dice.oneOf(1, 1, 2, 4);
         long length =
                 workflow ? WORKFLOW_NANOS : 20 * SimRandom.MILLI + tasks * traits.runNanos() / ((long) workers * slots);
@@ -74,7 +74,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         Plan plan = new Plan(
                 seed,
                 cluster(dice, workers, slots),
-                speculating(options(dice, seed), seed),
+                speculating(movable(options(dice, seed), faults), seed),
                 settings(dice).withExecutingDeaths(deadly ? 3 : NEVER),
                 dice.oneOf(1, 3, 20, 65_536, 65_536),
                 dice.oneOf(16, 200, 1024),
@@ -96,7 +96,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     /** Three tenths of the seeds, and none whose cluster has the oldest version, where a cancelled wait may lose its signal. */
     private static boolean isWorkflow(long seed, FaultSet faults) {
-        return faults == FaultSet.ALL
+        return faults.hasAll()
                 && seed % 8 != 5
                 && seed % 8 != 7
                 && diceOf(seed, 0xF10FL).chance(0.4);
@@ -129,7 +129,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     /** Whether some tasks end their workers' processes. */
     private static boolean isDeadly(long seed, FaultSet faults) {
-        return (faults == FaultSet.ALL || faults == FaultSet.WORKERS)
+        return (faults.hasAll() || faults == FaultSet.WORKERS)
                 && diceOf(seed, 0x1357924L).chance(0.06);
     }
 
@@ -200,6 +200,10 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         T drawn = dice.oneOf(Arrays.copyOf(all, first));
         int later = (int) (seed % 16);
         return later >= first && later < all.length ? all[later] : drawn;
+    }
+
+    private static GraphOptions movable(GraphOptions options, FaultSet faults) {
+        return faults == FaultSet.CROWDED ? options.withSharding(ShardingStrategy.LOCALITY) : options;
     }
 
     private static GraphOptions speculating(GraphOptions options, long seed) {

@@ -1,13 +1,15 @@
 package io.akkord.simulation.mutant;
 
 import io.akkord.core.liveness.Roster;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import io.akkord.simulation.engine.SimRandom;
+import java.util.Arrays;
 import java.util.List;
 
-/** Bugs that give no wrong result, but waste slots or let a graph starve. */
+/** Bugs that waste slots, let a graph starve, or run a moved task twice. */
 final class SharingMutants {
 
     private SharingMutants() {}
@@ -20,13 +22,16 @@ final class SharingMutants {
                         "supervisors never hear of a worker that joins later",
                         UnpublishedJoiner::new,
                         true),
+                new Mutant("silent-backlog", "a worker never reports its stalled tasks", SilentBacklog::new, true),
+                new Mutant(
+                        "false-yield", "a worker says that it gives tasks back, and runs them", FalseYield::new, true),
                 new Mutant("neglected-graph", "workers never serve one of the graphs", NeglectedGraph::new, true));
     }
 
     private static final class IgnoredRetract extends Seams {
         @Override
         public ToWorker taken(String workerId, ToWorker message) {
-            return message instanceof ToWorker.Retract ? null : message;
+            return message instanceof ToWorker.Retract || message instanceof ToWorker.Yield ? null : message;
         }
     }
 
@@ -49,6 +54,36 @@ final class SharingMutants {
         @Override
         public ToWorker taken(String workerId, String graph, ToWorker message) {
             return graph.equals("graph-1") && message instanceof ToWorker.Dispatch ? null : message;
+        }
+    }
+
+    private static final class SilentBacklog extends Seams {
+        @Override
+        public ToSupervisor reported(String workerId, ToSupervisor message) {
+            return message instanceof ToSupervisor.Backlog ? null : message;
+        }
+    }
+
+    private static final class FalseYield extends Seams {
+        private int[] wanted = {};
+
+        @Override
+        public ToWorker taken(String workerId, ToWorker message) {
+            if (message instanceof ToWorker.Yield request) {
+                wanted = request.tasks();
+                return new ToWorker.Yield(request.request(), new int[0], false);
+            }
+            return message;
+        }
+
+        @Override
+        public ToSupervisor reported(String workerId, ToSupervisor message) {
+            return message instanceof ToSupervisor.Yielded answer
+                    ? new ToSupervisor.Yielded(
+                            answer.request(),
+                            wanted,
+                            Arrays.stream(wanted).map(task -> 1).toArray())
+                    : message;
         }
     }
 }

@@ -248,7 +248,7 @@ final class BatchTasks {
         return Task.combine(Checkpoint::after, Task.literal(start), commit, receipt);
     }
 
-    /** A partition stays with the worker that has its state, and the planner and the writer with the one that has their connections. */
+    /** A partition prefers the worker that has its state, and the planner and the writer the one that has their connections. */
     private <T> Task<T> placed(Task<T> task, int partition) {
         return new Affinity(start.life().mark().hashCode(), partition, parallelism)
                 .bind(task.withRetry(Retries.OUTSIDE));

@@ -64,8 +64,8 @@ public final class Recorder {
     }
 
     /** Applies one row of a dispatch. */
-    public void dispatch(int task, int worker, int attempt) {
-        truth.dispatch(task, worker, attempt);
+    public void dispatch(int task, int worker, int attempt, byte reason) {
+        truth.dispatch(task, worker, attempt, reason);
     }
 
     /** Applies one row of first completions, or of such that came again. */

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.Load;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import java.util.BitSet;
@@ -63,6 +64,9 @@ public final class WorkerSession {
     public final Map<Integer, Integer> toldUnwanted = new HashMap<>();
     /** Its tasks that wait for their limits, as far as it has told. */
     public ToSupervisor.HeldBack heldBack = new ToSupervisor.HeldBack(new int[0], new int[0]);
+
+    /** Its tasks that pause between two polls, as far as it has told. */
+    public Load polling = Load.NONE;
 
     /** It is about to leave; null if it is not. */
     @Nullable

@@ -3,8 +3,8 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
 import io.akkord.core.collection.IntList;
-import io.akkord.core.collection.MinTree;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.Footprint;
 import io.akkord.core.supervisor.decision.Restrictions;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.state.GraphView;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Which candidates each row of the options table allows, and of these which have the code of an operation. Rows that allow
- * the same ones share a set; most allow all. Sets are made when they are first asked for.
+ * the same ones and need the same resources share a set; most allow all. Sets are made when they are first asked for.
  */
 final class AllowedWorkers {
 
@@ -27,33 +27,41 @@ final class AllowedWorkers {
 
     private static final int UNKNOWN = -1;
 
+    private record Key(BitSet members, Footprint footprint) {}
+
+    /** Enters the keys of a candidate at its place in a set. */
+    interface Rating {
+        void rate(CandidateSet set, int place);
+    }
+
     private final GraphView state;
+    private final Rating rating;
+
+    /** The workers to which partitions have moved. */
+    private final Map<Affinity, Integer> rebound = new HashMap<>();
+
     private final List<CandidateSet> sets = new ArrayList<>();
-    private final Map<BitSet, Integer> index = new HashMap<>();
+    private final Map<Key, Integer> index = new HashMap<>();
     /** For each candidate the sets that it is in. */
     private final List<IntList> memberships = new ArrayList<>();
 
     private List<WorkerSession> live = List.of();
     private int[] slots = {};
-    private long[] idleKeys = {};
-    private long[] roomKeys = {};
+
     private int[] setOfRow = {};
     /** Operations that some candidate refuses, and the sets of those that do not, by row of options and operation. */
     private final BitSet refused = new BitSet();
 
     private final Map<Long, Integer> withCode = new HashMap<>();
 
-    AllowedWorkers(GraphView state) {
+    AllowedWorkers(GraphView state, Rating rating) {
+        this.rating = rating;
         this.state = state;
     }
 
     void reset(List<WorkerSession> candidates, int[] slotCounts) {
         live = candidates;
         slots = slotCounts;
-        idleKeys = new long[slots.length];
-        roomKeys = new long[slots.length];
-        Arrays.fill(idleKeys, MinTree.OUT);
-        Arrays.fill(roomKeys, MinTree.OUT);
         sets.clear();
         index.clear();
         memberships.clear();
@@ -66,19 +74,21 @@ final class AllowedWorkers {
         live.forEach(session -> refused.or(session.refusedOperations));
         BitSet everybody = new BitSet();
         everybody.set(0, slots.length);
-        setFor(everybody);
+        setFor(everybody, TaskOptions.DEFAULT);
     }
 
-    /** The candidate's keys in all sets that it is in. */
-    void set(int candidate, long idleKey, long roomKey) {
-        idleKeys[candidate] = idleKey;
-        roomKeys[candidate] = roomKey;
+    /** From the next {@link #reset} on, a partition prefers this worker. */
+    void rebind(Affinity partition, int worker) {
+        rebound.put(partition, worker);
+    }
+
+    /** Updates the candidate's keys in all sets that it is in. */
+    void rate(int candidate) {
         IntList in = memberships.get(candidate);
         for (int i = 0; i < in.size(); i++) {
             CandidateSet set = sets.get(in.get(i));
             int place = set.members.length == slots.length ? candidate : set.place(candidate);
-            set.idle.set(place, idleKey);
-            set.roomy.set(place, roomKey);
+            rating.rate(set, place);
         }
     }
 
@@ -93,7 +103,9 @@ final class AllowedWorkers {
     int setOf(int row, int operation) {
         return refused.isEmpty() || !refused.get(operation)
                 ? setOf(row)
-                : withCode.computeIfAbsent((long) row << 32 | operation, key -> setFor(havingCode(row, operation)));
+                : withCode.computeIfAbsent(
+                        (long) row << 32 | operation,
+                        key -> setFor(havingCode(row, operation), state.graph().optionsAt(row)));
     }
 
     private BitSet havingCode(int row, int operation) {
@@ -108,7 +120,7 @@ final class AllowedWorkers {
         }
         if (setOfRow[row] == UNKNOWN) {
             TaskOptions options = state.graph().optionsAt(row);
-            setOfRow[row] = Restrictions.any(options) ? setFor(allowedBy(options, session -> true)) : ALL;
+            setOfRow[row] = Restrictions.any(options) ? setFor(allowedBy(options, session -> true), options) : ALL;
         }
         return setOfRow[row];
     }
@@ -128,25 +140,28 @@ final class AllowedWorkers {
                     .mapToObj(i -> live.get(i).info.workerId())
                     .toList();
             allowed.clear();
-            allowed.set(members[affinity.choose(ids)]);
+            allowed.set(Arrays.stream(members)
+                    .filter(i -> live.get(i).worker == rebound.getOrDefault(affinity, UNKNOWN))
+                    .findFirst()
+                    .orElseGet(() -> members[affinity.choose(ids)]));
         });
         return allowed;
     }
 
-    private int setFor(BitSet members) {
-        Integer known = index.get(members);
+    private int setFor(BitSet members, TaskOptions options) {
+        Key key = new Key(members, Footprint.of(false, options));
+        Integer known = index.get(key);
         if (known != null) {
             return known;
         }
-        CandidateSet made = new CandidateSet(members.stream().toArray(), slots);
+        CandidateSet made = new CandidateSet(members.stream().toArray(), slots, key.footprint());
         for (int place = 0; place < made.members.length; place++) {
             int candidate = made.members[place];
-            made.idle.set(place, idleKeys[candidate]);
-            made.roomy.set(place, roomKeys[candidate]);
+            rating.rate(made, place);
             memberships.get(candidate).add(sets.size());
         }
         sets.add(made);
-        index.put(members, sets.size() - 1);
+        index.put(key, sets.size() - 1);
         return sets.size() - 1;
     }
 }

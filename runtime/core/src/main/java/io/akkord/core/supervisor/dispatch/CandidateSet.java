@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.core.collection.MinTree;
+import io.akkord.core.load.Footprint;
 import java.util.Arrays;
 
 /**
@@ -10,13 +11,16 @@ import java.util.Arrays;
 final class CandidateSet {
 
     final int[] members;
+    /** What each of these tasks occupies. */
+    final Footprint footprint;
     /** Slots of the members up to and with this one. */
     final int[] slotEnds;
 
     final MinTree idle;
     final MinTree roomy;
 
-    CandidateSet(int[] members, int[] slots) {
+    CandidateSet(int[] members, int[] slots, Footprint footprint) {
+        this.footprint = footprint;
         this.members = members;
         this.slotEnds = new int[members.length];
         int sum = 0;

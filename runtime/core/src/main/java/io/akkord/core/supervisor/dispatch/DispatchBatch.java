@@ -93,7 +93,7 @@ final class DispatchBatch {
             open = columns;
         }
         int attempt = state.tasks().attempt(task) + 1;
-        recorder.dispatch(task, worker, attempt);
+        recorder.dispatch(task, worker, attempt, reason);
         columns.tasks.add(task);
         columns.workers.add(worker);
         columns.attempts.add(attempt);

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.core.collection.IntHeap;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.decision.ExchangeSources;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
@@ -17,6 +18,7 @@ final class DispatchPolicy implements StateWatcher {
 
     private final GraphView state;
     private final Gate gate;
+    private final Balancer balancer;
     final ExpectedCosts costs;
     final WorkLedger ledger;
     final MemoryPressure pressure;
@@ -38,7 +40,8 @@ final class DispatchPolicy implements StateWatcher {
 
     private boolean someUnqueued;
 
-    DispatchPolicy(GraphView state, SchedulerSettings settings, Gate gate) {
+    DispatchPolicy(GraphView state, SchedulerSettings settings, Gate gate, Balancer balancer) {
+        this.balancer = balancer;
         this.gate = gate;
         this.state = state;
         this.costs = new ExpectedCosts(state, settings);
@@ -165,6 +168,7 @@ final class DispatchPolicy implements StateWatcher {
         ledger.ended(task, worker);
         pressure.ended(task);
         gate.attemptEnded(task, worker);
+        balancer.attemptEnded(task, worker);
         candidates.touch(worker);
         someUnqueued |= state.tasks().has(task, TaskTable.FIRM);
     }

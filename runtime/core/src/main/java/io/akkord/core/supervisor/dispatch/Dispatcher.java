@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.core.placement.Placement;
 import io.akkord.core.placement.Placements;
+import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.ResultSources;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -39,6 +40,7 @@ public final class Dispatcher {
     private final UnplaceableTasks unplaceable;
     private final ChangedCode changedCode;
     private final Stealing stealing;
+    private final Balancer balancer;
     private final BrokenLinks links;
     private final Gate gate;
     private final RemainingWork remaining;
@@ -63,6 +65,7 @@ public final class Dispatcher {
         this.gate = new AllGates(gates);
         this.changedCode = changedCode;
         this.stealing = stealing;
+        this.balancer = new Balancer(state, recorder, settings, () -> policy().candidates);
         this.state = state;
         this.settings = settings;
         this.sessions = sessions;
@@ -97,6 +100,7 @@ public final class Dispatcher {
             changedCode.recheck();
         }
         now = nowNanos;
+        balancer.neighbours().look(nowNanos, plan.candidates::touch);
         if (share.isLimited()) {
             share.begin(plan.ledger.ready());
         }
@@ -121,6 +125,24 @@ public final class Dispatcher {
     public void pause(long nowNanos) {
         share.begin(policy == null ? 0 : policy.ledger.ready());
         unplaceable.restart(nowNanos);
+    }
+
+    public Balancer balancer() {
+        return balancer;
+    }
+
+    /** Ends a decision. Tasks move only if the graph's strategy leaves their places open. */
+    public void balance(long nowNanos, boolean isDispatching) {
+        if (policy != null && !state.isEnded()) {
+            balancer.advance(nowNanos, isDispatching && rule().followsLoad());
+        }
+    }
+
+    /** Whether a move is due, or other graphs may have freed a slot for a task that was held back. */
+    public boolean mayUseFreeSlot(long nowNanos) {
+        return policy != null
+                && (balancer.isDue(nowNanos)
+                        || (balancer.neighbours().isOutdated() && policy.candidates.dependsOnNeighbours()));
     }
 
     public SlotShare share() {
@@ -179,10 +201,11 @@ public final class Dispatcher {
 
     private DispatchPolicy policy() {
         if (policy == null) {
-            policy = new DispatchPolicy(state, settings, gate);
-            state.watch(policy);
             placement =
                     Placements.of(state.options().sharding(), state.options().seed());
+            policy = new DispatchPolicy(state, settings, gate, balancer);
+            policy.candidates.beside(balancer.neighbours(), placement.followsLoad());
+            state.watch(policy);
         }
         return policy;
     }
@@ -212,6 +235,9 @@ public final class Dispatcher {
     }
 
     private byte reason(int task) {
+        if (balancer.isMoving(task) && !state.tasks().isRecorded(task)) {
+            return GraphEvent.TasksDispatched.REASON_MOVED;
+        }
         if (state.retries().failures(task) > 0) {
             return GraphEvent.TasksDispatched.REASON_RETRY;
         }
@@ -254,10 +280,16 @@ public final class Dispatcher {
                 return choice.choose(near, plan.candidates.startMicros(near), Long.MAX_VALUE);
             }
         }
+        int kept = plan.candidates.candidate(balancer.destination(task));
+        if (kept >= 0 && plan.candidates.allows(kept, task)) {
+            return choice.choose(kept, 0, Long.MAX_VALUE);
+        }
         if (plan.ledger.isStep(task) && chooseForStep(plan, task)) {
             return true;
         }
-        if (state.tasks().has(task, TaskTable.RETRACTED)) {
+        // Tasks that lack inputs do not fill an idle slot, so all of them would go to the same one.
+        boolean lacksInputs = balancer.isMoving(task) && state.tasks().openInputs(task) > 0;
+        if (state.tasks().has(task, TaskTable.RETRACTED) && !lacksInputs) {
             plan.candidates.look(Credit.IDLE);
             if (rule().place(task, plan.candidates, choice)) {
                 return true;

@@ -1,7 +1,12 @@
 package io.akkord.core.supervisor.dispatch;
 
+import io.akkord.api.internal.Affinity;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.MinTree;
+import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
+import io.akkord.core.supervisor.balance.Neighbours;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
@@ -27,6 +32,9 @@ final class LiveCandidates extends TasksToPlace {
     /** Below a microsecond, the emptier of two workers with an idle slot is preferred. */
     private static final int FINER_BITS = 10;
 
+    /** Added to the key of a worker on which a task would wait for others, so that any other worker is preferred. */
+    private static final long TAKEN = 1L << 62;
+
     /** The only worker has so many tasks ahead of each slot at least: there is nobody to share them with. */
     private static final int LEAST_OF_ONE = 1024;
 
@@ -50,6 +58,9 @@ final class LiveCandidates extends TasksToPlace {
     private int[] candidates = {};
     private long version = -1;
     private Credit credit = Credit.ROOM;
+    private Neighbours neighbours = new Neighbours();
+    private Neighbours.Worker[] others = {};
+    private boolean followsLoad;
 
     LiveCandidates(
             GraphView state,
@@ -61,7 +72,13 @@ final class LiveCandidates extends TasksToPlace {
         this.waitedFor = waitedFor;
         this.settings = settings;
         this.ledger = ledger;
-        this.allowed = new AllowedWorkers(state);
+        this.allowed = new AllowedWorkers(state, this::rate);
+    }
+
+    /** Takes the load of other graphs into account. It changes the credit only if the strategy follows the load. */
+    void beside(Neighbours graphs, boolean strategyFollowsLoad) {
+        neighbours = graphs;
+        followsLoad = strategyFollowsLoad;
     }
 
     /** Takes in who came and who went; whether anybody did. */
@@ -82,6 +99,9 @@ final class LiveCandidates extends TasksToPlace {
             for (int i = 0; i < workers.length; i++) {
                 candidates[workers[i]] = i;
             }
+            neighbours.reset(live);
+            others = new Neighbours.Worker[workers.length];
+            Arrays.setAll(others, i -> neighbours.of(workers[i]));
             allowed.reset(live, slots);
             touched.clear();
             woken.clear();
@@ -92,8 +112,9 @@ final class LiveCandidates extends TasksToPlace {
         return changed;
     }
 
-    /** The load of a worker has changed. */
-    void touch(int worker) {
+    @Override
+    public void touch(int worker) {
+        neighbours.touch(worker);
         int candidate = candidate(worker);
         if (candidate >= 0 && !isTouched[candidate]) {
             isTouched[candidate] = true;
@@ -117,15 +138,64 @@ final class LiveCandidates extends TasksToPlace {
     private void measure(int candidate) {
         isTouched[candidate] = false;
         int worker = workers[candidate];
-        keys[candidate] = (startOf(candidate) << FINER_BITS)
-                + Math.min((1 << FINER_BITS) - 1, ledger.inFlight(worker) * 64L / slots[candidate]);
-        long idleKey = hasIdleSlot(candidate) ? keys[candidate] : MinTree.OUT;
-        long roomKey = hasRoom(candidate) ? keys[candidate] : MinTree.OUT;
-        allowed.set(candidate, idleKey, roomKey);
+        long tasks = (long) ledger.inFlight(worker) + others[candidate].tasks();
+        keys[candidate] =
+                (startOf(candidate) << FINER_BITS) + Math.min((1 << FINER_BITS) - 1, tasks * 64 / slots[candidate]);
+        keys[candidate] |= others[candidate].isDoubted() ? TAKEN : 0;
+        allowed.rate(candidate);
         busiest.set(candidate, isWorthStealing(candidate) ? -backlogOf(candidate) : MinTree.OUT);
         if (!waitedFor.isEmpty() && waitedFor.has(candidate)) {
             wake(candidate);
         }
+    }
+
+    private void rate(CandidateSet set, int place) {
+        int candidate = set.members[place];
+        boolean isFree = isFree(candidate, set.footprint);
+        boolean lacksShare = set.members.length == 1 ? ready(candidate) < slots[candidate] : lacksShare(candidate);
+        boolean hasCredit = lacksShare || (followsLoad && isFree);
+        set.idle.set(place, hasCredit ? keys[candidate] | (isFree ? 0 : TAKEN) : MinTree.OUT);
+        set.roomy.set(place, hasRoom(candidate) ? keys[candidate] : MinTree.OUT);
+    }
+
+    /** Whether a further task would begin at once, given the tasks of all graphs. */
+    private boolean isFree(int candidate, Footprint footprint) {
+        if (!mayWaitWithoutSlot(candidate)) {
+            return ready(candidate) + others[candidate].tasks() < slots[candidate];
+        }
+        WorkerInfo worker = live.get(candidate).info;
+        Load all = others[candidate].load().plus(loadOn(workers[candidate]));
+        return all.threads(worker, false) < slots[candidate] && all.leavesResources(worker, footprint);
+    }
+
+    private boolean mayWaitWithoutSlot(int candidate) {
+        return ledger.hasResources() || !live.get(candidate).polling.parts().isEmpty();
+    }
+
+    /** A graph keeps a ready task for each slot on a worker that other graphs fill, too, since it would never get its turn otherwise. */
+    private boolean lacksShare(int candidate) {
+        return ready(candidate) < slots[candidate] && !others[candidate].isAvoided();
+    }
+
+    /** Whether a worker without credit could get some when other graphs leave it. */
+    boolean dependsOnNeighbours() {
+        for (int candidate = 0; candidate < workers.length; candidate++) {
+            if (others[candidate].isAvoided() || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Load loadOn(int worker) {
+        return ledger.load(worker).minus(live.get(candidate(worker)).polling);
+    }
+
+    @Override
+    public void rebind(Affinity partition, int worker) {
+        allowed.rebind(partition, worker);
+        version = -1;
     }
 
     /** Notes a candidate that tasks wait for, if it has credit of either kind. */
@@ -135,10 +205,13 @@ final class LiveCandidates extends TasksToPlace {
         }
     }
 
-    /** Until a slot is free, by expected run times. */
+    /** Until a slot is free, by expected run times. A task of another graph is assumed to take as long as the horizon. */
     private long startOf(int candidate) {
         int worker = workers[candidate];
-        return ledger.inFlight(worker) < slots[candidate] ? 0 : ledger.micros(worker) / slots[candidate];
+        int foreign = others[candidate].tasks();
+        return ledger.inFlight(worker) + foreign < slots[candidate]
+                ? 0
+                : (ledger.micros(worker) + foreign * settings.horizonMicros()) / slots[candidate];
     }
 
     /** Time in which its slots would do what they could begin with. */
@@ -156,9 +229,10 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     /** Whether a slot idles somewhere, as far as is known. */
-    boolean anyIdleSlot() {
+    boolean anyFreeSlot() {
         settle();
-        return allowed.all().idle.best() >= 0;
+        int best = allowed.all().idle.best();
+        return best >= 0 && isFree(best, Footprint.SLOT);
     }
 
     /** The worker with the longest backlog that is worth moving and may be asked for it; -1 if there is none. */
@@ -173,7 +247,7 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     private boolean hasIdleSlot(int candidate) {
-        return ledger.ready(workers[candidate]) < slots[candidate];
+        return lacksShare(candidate) || (followsLoad && isFree(candidate, Footprint.SLOT));
     }
 
     /** Whether it is to be given more. */
@@ -189,6 +263,9 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     private boolean isShort(int candidate, long micros) {
+        if (followsLoad && others[candidate].isDoubted()) {
+            return false;
+        }
         int worker = workers[candidate];
         return ledger.micros(worker) < slots[candidate] * micros
                 || (workers.length == 1 && ledger.inFlight(worker) < slots[candidate] * LEAST_OF_ONE);
@@ -258,7 +335,7 @@ final class LiveCandidates extends TasksToPlace {
         return best;
     }
 
-    /** The member of a set that has the fewest steps, and the earlier one of equals; -1 if the set is empty. Linear. */
+    /** The member of a set that has the fewest steps of all graphs, and the earlier one of equals; -1 if the set is empty. Linear. */
     int withFewestSteps(int set) {
         int best = -1;
         for (int member : allowed.get(set).members) {
@@ -268,11 +345,11 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     boolean takesStep(int candidate) {
-        return steps(candidate) < settings.stepWindow();
+        return ledger.steps(workers[candidate]) < settings.stepWindow();
     }
 
     private int steps(int candidate) {
-        return ledger.steps(workers[candidate]);
+        return ledger.steps(workers[candidate]) + others[candidate].steps();
     }
 
     WorkerSession session(int candidate) {
@@ -346,6 +423,6 @@ final class LiveCandidates extends TasksToPlace {
     public long secondStartMicros(int task) {
         settle();
         long key = tree(allowed.get(setOf(task))).secondKey();
-        return key == MinTree.OUT ? Long.MAX_VALUE : key >> FINER_BITS;
+        return key == MinTree.OUT ? Long.MAX_VALUE : (key & ~TAKEN) >> FINER_BITS;
     }
 }

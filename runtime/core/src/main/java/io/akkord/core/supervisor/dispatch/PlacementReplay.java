@@ -86,7 +86,8 @@ public final class PlacementReplay {
                 truth.dispatch(
                         dispatched.tasks()[row],
                         dispatched.workers()[row],
-                        dispatched.attempts()[row]);
+                        dispatched.attempts()[row],
+                        dispatched.reasons()[row]);
             }
         } else {
             truth.apply(event);

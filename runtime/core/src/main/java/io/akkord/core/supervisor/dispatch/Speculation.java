@@ -96,7 +96,13 @@ public final class Speculation {
         return session.adopted
                 && session.drain == null
                 && !session.executing.paused()
-                && state.workers().inFlight(session.worker) < session.info.slots();
+                && state.workers().inFlight(session.worker)
+                                + dispatcher
+                                        .balancer()
+                                        .neighbours()
+                                        .of(session.worker)
+                                        .tasks()
+                        < session.info.slots();
     }
 
     private boolean mayRun(WorkerSession session, int task) {

@@ -34,7 +34,7 @@ public final class Stealing {
 
     /** Asks for half of what waits where most waits, if a slot idles that nothing else is there for. */
     void ask(LiveCandidates candidates) {
-        for (int questions = 0; questions < MOST_QUESTIONS && candidates.anyIdleSlot(); questions++) {
+        for (int questions = 0; questions < MOST_QUESTIONS && candidates.anyFreeSlot(); questions++) {
             int busiest = candidates.busiest();
             if (busiest < 0) {
                 return;
@@ -60,7 +60,7 @@ public final class Stealing {
     /** A worker that shuts down also gives back what has started, which must not count as recalled by the pause. */
     private void loseEffects(int worker, ToSupervisor.Retracted report) {
         int[] effects = IntStream.range(0, report.tasks().length)
-                .filter(i -> isWith(worker, report.tasks()[i], report.attempts()[i]))
+                .filter(i -> state.isAttemptAt(report.tasks()[i], report.attempts()[i], worker))
                 .map(i -> report.tasks()[i])
                 .filter(task -> state.graph().options(task).effect())
                 .toArray();
@@ -69,21 +69,18 @@ public final class Stealing {
         }
     }
 
-    /** A worker will not run what it was given: what of that is still its own waits to be dispatched anew. */
-    public void takeBack(int worker, int[] tasks, int[] attempts) {
+    /** A worker will not run what it was given: what of that is still its own is returned, and waits to be dispatched anew. */
+    public int[] takeBack(int worker, int[] tasks, int[] attempts) {
         IntList given = new IntList();
         for (int i = 0; i < tasks.length; i++) {
-            if (isWith(worker, tasks[i], attempts[i])) {
+            if (state.isAttemptAt(tasks[i], attempts[i], worker)) {
                 given.add(tasks[i]);
             }
         }
         if (!given.isEmpty()) {
             recorder.record(new GraphEvent.TasksRetracted(worker, given.toArray()));
         }
-    }
-
-    private boolean isWith(int worker, int task, int attempt) {
-        return task >= 0 && task < state.tasks().count() && attempt > 0 && state.attemptAt(task, worker) == attempt;
+        return given.toArray();
     }
 
     /** What was given back has been dispatched: whoever answered is asked again when something has changed there. */

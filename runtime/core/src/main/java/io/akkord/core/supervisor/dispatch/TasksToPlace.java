@@ -3,10 +3,12 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.placement.Candidates;
+import io.akkord.core.supervisor.balance.GraphLoad;
 import io.akkord.core.supervisor.state.GraphView;
+import java.util.stream.IntStream;
 
 /** What strategies ask about tasks, answered from the truth and from expected costs. */
-abstract class TasksToPlace implements Candidates {
+abstract class TasksToPlace implements Candidates, GraphLoad {
 
     final GraphView state;
     private final ExpectedCosts costs;
@@ -67,5 +69,17 @@ abstract class TasksToPlace implements Candidates {
         int input = input(task, i);
         long bytes = graph().exchanges().contains(task) ? 0 : resultBytes(input);
         return graph().partAt(task, i) == PartColumn.WHOLE ? bytes : bytes / graph().partCount(input);
+    }
+
+    @Override
+    public final long knownRunMicros(int task) {
+        return costs.isGuess(task) ? -1 : costs.runMicros(task);
+    }
+
+    @Override
+    public final long fetchMicros(int task) {
+        return moveMicros(IntStream.range(0, inputCount(task))
+                .mapToLong(i -> inputBytes(task, i))
+                .sum());
     }
 }

@@ -1,10 +1,14 @@
 package io.akkord.core.supervisor.dispatch;
 
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Load;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -21,7 +25,13 @@ final class WorkLedger {
     private final ExpectedCosts costs;
     private final Set<Place> lent = new HashSet<>();
     private final BitSet stepOperations = new BitSet();
+
+    /** By worker, the ready tasks and the steps that need resources. */
+    private final Map<Integer, Load> withResources = new HashMap<>();
+
     private int knownOperations;
+    private int knownOptions;
+    private boolean hasResources;
     private int[] steps = {};
     private byte[] counted = {};
     private int[] ready = {};
@@ -36,6 +46,9 @@ final class WorkLedger {
 
     /** Makes room for all tasks and workers of the graph. */
     void grow() {
+        for (; knownOptions < state.graph().optionsCount(); knownOptions++) {
+            hasResources |= !state.graph().optionsAt(knownOptions).resources().isEmpty();
+        }
         for (; knownOperations < state.graph().operationCount(); knownOperations++) {
             stepOperations.set(
                     knownOperations, state.graph().operationAt(knownOperations).isStep());
@@ -64,16 +77,40 @@ final class WorkLedger {
 
     private void count(int task, int worker) {
         if (isStep(task)) {
-            steps[worker]++;
+            countReady(task, worker, 1);
             return;
         }
         boolean isReady = state.tasks().openInputs(task) == 0;
         addCost(task, worker, isReady);
         if (isReady) {
-            ready[worker]++;
+            countReady(task, worker, 1);
         } else {
             waiting[worker]++;
         }
+    }
+
+    private void countReady(int task, int worker, int change) {
+        (isStep(task) ? steps : ready)[worker] += change;
+        if (hasResources && !state.graph().options(task).resources().isEmpty()) {
+            Footprint footprint = Footprint.of(isStep(task), state.graph().options(task));
+            withResources.put(
+                    worker, withResources.getOrDefault(worker, Load.NONE).plus(footprint, change));
+        }
+    }
+
+    /** Whether any task of the graph needs resources. */
+    boolean hasResources() {
+        return hasResources;
+    }
+
+    /** Returns the worker's ready tasks and its steps. */
+    Load load(int worker) {
+        Load special = withResources.getOrDefault(worker, Load.NONE);
+        Load all = special.plus(Footprint.SLOT, ready[worker]).plus(Footprint.STEP, steps[worker]);
+        for (Load.Part part : special.parts()) {
+            all = all.plus(part.footprint().step() ? Footprint.STEP : Footprint.SLOT, -part.count());
+        }
+        return all;
     }
 
     /** Counts what is under way with what it is expected to cost now. */
@@ -102,7 +139,7 @@ final class WorkLedger {
     /** A second attempt counts as the first one did, so that each is taken off again exactly. */
     void copied(int task, int worker) {
         addCost(task, worker, true);
-        (isStep(task) ? steps : ready)[worker]++;
+        countReady(task, worker, 1);
     }
 
     void setLent(int task, int worker, boolean isLent) {
@@ -126,13 +163,13 @@ final class WorkLedger {
 
     private void takeOff(int task, int worker) {
         if (isStep(task)) {
-            steps[worker]--;
+            countReady(task, worker, -1);
             return;
         }
         long cost = CostClass.value(counted[task]);
         micros[worker] -= cost;
         if (state.tasks().openInputs(task) == 0) {
-            ready[worker]--;
+            countReady(task, worker, -1);
             readyMicros[worker] -= cost;
         } else {
             waiting[worker]--;
@@ -145,7 +182,7 @@ final class WorkLedger {
             return;
         }
         waiting[worker]--;
-        ready[worker]++;
+        countReady(task, worker, 1);
         readyMicros[worker] += CostClass.value(counted[task]);
     }
 

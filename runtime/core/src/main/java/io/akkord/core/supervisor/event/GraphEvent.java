@@ -157,6 +157,9 @@ public sealed interface GraphEvent {
 
         /** The try before it failed, and its retry was recorded. */
         public static final byte REASON_RETRY = 5;
+
+        /** The task had stalled, and its worker has given it back. If it is an effect, the attempt before this one never began. */
+        public static final byte REASON_MOVED = 6;
     }
 
     /** Tasks completed for the first time; all their inputs are recorded in this event or before it. */

@@ -5,6 +5,7 @@ import io.akkord.core.link.Route;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.WorkerCommand;
 
@@ -17,6 +18,9 @@ public interface WorkerAccess {
     Roster roster();
 
     WorkerRotation rotation();
+
+    /** Returns the load that all graphs put on the workers. */
+    ClusterLoad loads();
 
     /** Has the command sent to the supervisor after each change of the roster, until the supervisor stops. */
     void onChange(GraphCommand command);

@@ -138,6 +138,7 @@ public final class Supervisor {
 
     /** Called unless the process dies, so that the catalogue wakes an unfinished graph without delay. */
     public void stop() {
+        scheduler.balancer().close();
         if (dormancy.hasPassivated() && !gate.isCommitted()) {
             // The commit may have failed, and the graph in the journal may then still have work to do.
             entry.requestWakeUpNow();

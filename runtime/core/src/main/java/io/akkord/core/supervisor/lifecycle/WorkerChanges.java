@@ -27,6 +27,9 @@ final class WorkerChanges {
         this.graph = graph;
         this.scheduler = graph.scheduler();
         this.access = graph.host().workers();
+        scheduler.balancer().connect(access.loads(), graph.id().value(), () -> graph.host()
+                .self()
+                .tell(new SupervisorMessage.Action(graph::requestDecision)));
     }
 
     /** From now on each change is followed by a decision. */
@@ -43,7 +46,7 @@ final class WorkerChanges {
 
     boolean needsDecision() {
         Roster now = access.roster();
-        return now.version() != toldVersion || !now.leaving().isEmpty();
+        return now.version() != toldVersion || !now.leaving().isEmpty() || scheduler.mayUseFreeSlot(graph.nanos());
     }
 
     void beforeDecision(long tick) {

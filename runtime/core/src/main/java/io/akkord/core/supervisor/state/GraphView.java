@@ -231,4 +231,9 @@ public interface GraphView extends Vertices {
                 && tasks().attempt(task) > 0
                 && (tasks().has(task, TaskTable.DISPATCHED) || !retries().isBetweenTries(task));
     }
+
+    /** Whether an attempt that a worker names is under way there. */
+    default boolean isAttemptAt(int task, int attempt, int worker) {
+        return task >= 0 && task < tasks().count() && attempt > 0 && attemptAt(task, worker) == attempt;
+    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -25,7 +26,7 @@ final class RowApplier {
 
     void dispatched(GraphEvent.TasksDispatched event) {
         for (int i = 0; i < event.tasks().length; i++) {
-            dispatch(event.tasks()[i], event.workers()[i], event.attempts()[i]);
+            dispatch(event.tasks()[i], event.workers()[i], event.attempts()[i], event.reasons()[i]);
         }
     }
 
@@ -41,9 +42,14 @@ final class RowApplier {
         }
     }
 
-    void dispatch(int task, int worker, int attempt) {
+    void dispatch(int task, int worker, int attempt, byte reason) {
         locations.dispatch(task, worker, attempt);
         truth.retries.dispatched(task);
+        if (reason == GraphEvent.TasksDispatched.REASON_MOVED
+                && graph.options(task).effect()) {
+            truth.uses(ClusterFeature.LOAD_REPORTS);
+            truth.retries.recalled(task);
+        }
         truth.counts.dispatchedEnd = Math.max(truth.counts.dispatchedEnd, task + 1);
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +145,7 @@ final class ReadyQueue {
     /** Charges the graph with a task that is taken. */
     void begin(GraphQueue queue, TaskRow row) {
         row.chargedMicros = queue.meanMicros;
+        queue.hasAdvanced = true;
         shares.begin(queue, row.chargedMicros);
     }
 
@@ -225,5 +227,16 @@ final class ReadyQueue {
 
     boolean hasFavoured() {
         return favoured != null;
+    }
+
+    /** Visits the tasks that wait for a thread or for resources. */
+    void forEachWaiting(Consumer<TaskRow> action) {
+        Consumer<Entry> ifReady = entry -> {
+            if (entry.row().state == TaskRow.State.READY) {
+                action.accept(entry.row());
+            }
+        };
+        queues.forEach(queue -> queue.forEach(ifReady));
+        aside.forEach(ifReady);
     }
 }

@@ -5,6 +5,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerPort;
 import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,6 +229,20 @@ public final class Slots {
     /** Expected run time of all that waits for a slot. */
     public long readyMicros() {
         return ready.expectedMicros() + bundles.leftMicros();
+    }
+
+    /** Visits the tasks that wait for a slot, for a thread of steps or for resources. */
+    void forEachWaiting(Consumer<TaskRow> action) {
+        ready.forEachWaiting(action);
+        steps.forEachWaiting(action);
+    }
+
+    /** Counts the slots that may not be used, because the memory is full or a task must run alone. */
+    int blocked() {
+        if (exclusive.isWanted()) {
+            return settings.slots();
+        }
+        return port.isPaused() ? settings.slots() - 1 : 0;
     }
 
     /** Slots that have a task. */

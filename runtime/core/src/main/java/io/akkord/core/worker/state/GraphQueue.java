@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,9 @@ public final class GraphQueue {
     public long meanMicros;
     /** Grows from graph to graph. */
     public long arrival;
+    /** Whether a task has begun since the last survey of the load. */
+    public boolean hasAdvanced;
+
     /** Whether the queue is among those with ready tasks. */
     public boolean listed;
 
@@ -90,6 +94,12 @@ public final class GraphQueue {
             queue.remove();
         }
         return queue.peek();
+    }
+
+    /** Visits all entries in no particular order, including some whose tasks no longer wait. */
+    public void forEach(Consumer<Entry> action) {
+        first.forEach(action);
+        repeated.forEach(action);
     }
 
     /** Takes what was just peeked. */

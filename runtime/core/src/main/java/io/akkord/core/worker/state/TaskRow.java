@@ -8,6 +8,7 @@ import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.PartColumn;
+import io.akkord.core.load.Footprint;
 import io.akkord.core.message.ToWorker;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,9 @@ public final class TaskRow {
     public boolean gone;
     /** Whether it is an effect that was cancelled and may finish its try. The body's thread reads this. */
     public volatile boolean isUnwanted;
+
+    /** Whether the supervisor was told that it has stalled. */
+    public boolean isStalled;
 
     /** Input positions whose values are not here yet. */
     public int missing;
@@ -253,7 +257,23 @@ public final class TaskRow {
         return tries + (earlier == null ? 0 : earlier.failures());
     }
 
-    /** Whether it may as well run on another worker, as long as it has not started here. */
+    public Footprint footprint() {
+        return Footprint.of(isStep, options);
+    }
+
+    /** Whether its body runs, has failed here, or has waited for a call. */
+    public boolean hasBegun() {
+        return state == State.STARTED || tries > 0 || waited != null;
+    }
+
+    /** Whether it is ready and may leave for a free slot. A declared workflow also may between two calls, and is then replayed. */
+    public boolean mayBeYielded() {
+        return state == State.READY
+                && tries == 0
+                && (waited == null || (graph.workflowOperations.get(operation) && !options.effect()));
+    }
+
+    /** Whether it may be given back when the supervisor asks for any tasks, without knowing where they can go. */
     public boolean mayMove() {
         return tries == 0
                 && waited == null

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,12 @@ public final class WorkerGraph {
 
     /** The rows of the operation table that run on the threads for steps. */
     public final BitSet stepOperations = new BitSet();
+
+    /** The rows of the operation table that are declared workflows. */
+    public final BitSet workflowOperations = new BitSet();
+
+    /** The unfinished tasks that have paused between two polls. */
+    public final Set<TaskRow> polling = new LinkedHashSet<>();
 
     public Ordering ordering = Ordering.CRITICAL_PATH;
     public ToSupervisor.Executing toldExecuting = ExecutionReports.NOTHING;
@@ -193,6 +200,9 @@ public final class WorkerGraph {
         if (removed != null) {
             rows--;
             removed.abandonBody();
+            if (!polling.isEmpty()) {
+                polling.remove(removed);
+            }
         }
         return removed;
     }

@@ -7,6 +7,7 @@ import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.liveness.WorkerRotation;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -200,6 +201,11 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     @Override
     public int clusterVersion() {
         return ClusterVersion.NEWEST;
+    }
+
+    @Override
+    public ClusterLoad loads() {
+        return new ClusterLoad();
     }
 
     @Override

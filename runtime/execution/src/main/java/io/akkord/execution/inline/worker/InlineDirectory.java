@@ -3,6 +3,7 @@ package io.akkord.execution.inline.worker;
 import io.akkord.core.lease.WorkerRegistry;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.loop.LoopProcess;
@@ -16,13 +17,14 @@ public final class InlineDirectory {
 
     final long uid;
     final Recipient<DirectoryCommand> address;
+    private final ClusterLoad loads = new ClusterLoad();
     private volatile Roster roster = Roster.EMPTY;
 
     /** {@code onChange} runs in an event of the coordinator whenever the roster has changed. */
     public InlineDirectory(LoopProcess coordinator, InlineNetwork network, Runnable onChange) {
         this.uid = network.nextNumber();
         WorkerRegistry.Settings settings = new WorkerRegistry.Settings(ADDRESS, uid, LEASE, uid << Integer.SIZE);
-        WorkerRegistry registry = new WorkerRegistry(settings, coordinator, new WorkerRegistry.Port() {
+        WorkerRegistry registry = new WorkerRegistry(settings, coordinator, loads, new WorkerRegistry.Port() {
             @Override
             public void publish(Roster changed) {
                 roster = changed;
@@ -45,5 +47,9 @@ public final class InlineDirectory {
 
     public Roster roster() {
         return roster;
+    }
+
+    public ClusterLoad loads() {
+        return loads;
     }
 }

@@ -98,13 +98,15 @@ final class ExplanationText {
                 .findFirst();
         if (byStrategy && !attempt.again().equals(attempt.worker())) {
             line("asked again    the strategy chooses " + (attempt.again().isEmpty() ? "no worker" : attempt.again())
-                    + ": it also depends on its earlier choices, which the journal does not record");
+                    + ": it also depends on its earlier choices, which the journal does not record,"
+                    + " and on the load of other graphs");
         }
         if (chosen.isEmpty()) {
             line("difference     according to the journal, the chosen worker was not available for tasks");
         } else if (chosen.get().hasScore() && chosen.get().score() != attempt.score()) {
             line("difference     the recorded score is " + attempt.score() + ", computed again it is "
-                    + chosen.get().score() + ": the strategy also depends on its earlier choices");
+                    + chosen.get().score() + ": the strategy also depends on its earlier choices"
+                    + " and on the load of other graphs");
         }
     }
 

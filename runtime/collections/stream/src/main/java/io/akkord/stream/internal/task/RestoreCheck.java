@@ -1,14 +1,13 @@
 package io.akkord.stream.internal.task;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.JournalPositions;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds sinks that are ahead of the journal, as they are after a restore. No sink can have a batch that is only now being planned.
@@ -18,19 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param acceptsDuplicates whether the stream continues after the last batch of such a sink
  */
 public record RestoreCheck(String series, List<Job.Output> outputs, boolean acceptsDuplicates) {
-    /** The batch of each series that this worker has planned last. */
-    private static final class Planned implements AutoCloseable {
-        final Map<String, Long> numbers = new ConcurrentHashMap<>();
-
-        @Override
-        public void close() {
-            numbers.clear();
-        }
-    }
 
     /** Returns the number for a new batch. The sinks are asked unless this worker has just planned the batch before it. */
     long numberFor(long next) throws Exception {
-        Map<String, Long> planned = TaskEnvironment.current().shared(Planned.class, Planned::new).numbers;
+        JournalPositions planned = TaskEnvironment.current().shared(JournalPositions.class, JournalPositions::new);
         long number = next;
         if (!planned.remove(series, next - 1)) {
             for (Job.Output output : outputs) {

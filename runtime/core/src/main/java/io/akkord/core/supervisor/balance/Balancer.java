@@ -1,0 +1,261 @@
+package io.akkord.core.supervisor.balance;
+
+import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.Affinity;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.load.ClusterLoad;
+import io.akkord.core.load.Footprint;
+import io.akkord.core.load.Offer;
+import io.akkord.core.load.Requirement;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.supervisor.balance.StalledTasks.Stall;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.decision.WorkerSession;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Moves stalled tasks to free slots. A worker reports that a task has stalled, the coordinator offers a slot, the worker confirms that
+ * the task has not begun, and only then is it dispatched again. Any task can thus move without the risk of running twice.
+ */
+public final class Balancer {
+    /** The destination of a task that has to leave its worker, but has no slot on another. */
+    public static final int ANYWHERE = -1;
+
+    /** A slot is kept this long for a task whose worker does not answer. */
+    private static final long ANSWER_NANOS = 500_000_000;
+
+    /** A move was in vain if its task stalls again within this time. The known loads may be wrong, so each such move doubles a delay. */
+    private static final long IN_VAIN_NANOS = 1_000_000_000;
+
+    private static final long FIRST_DELAY_NANOS = 10_000_000;
+    private static final int MOST_DOUBLINGS = 10;
+    private static final int MOST_TASKS = 256;
+
+    private record Request(Offer offer, int target, Map<Integer, Stall> tasks, long sentNanos) {}
+
+    /** @param streak counts this move and those in vain before it */
+    private record Move(int attempt, int target, long nanos, int streak) {}
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final SchedulerSettings settings;
+    private final Supplier<GraphLoad> graph;
+    private final Neighbours neighbours = new Neighbours();
+    private final StalledTasks stalled = new StalledTasks();
+    private final SlotOffers offers = new SlotOffers();
+    private final Map<Integer, Request> requests = new LinkedHashMap<>();
+
+    /** Each move is known until the attempt that follows it has ended. */
+    private final Map<Integer, Move> moves = new HashMap<>();
+
+    private int nextRequest;
+
+    public Balancer(GraphView state, Recorder recorder, SchedulerSettings settings, Supplier<GraphLoad> graph) {
+        this.state = state;
+        this.recorder = recorder;
+        this.settings = settings;
+        this.graph = graph;
+    }
+
+    /** Lets the graph see the other graphs of its coordinator. A decision must follow each call of {@code onOffer}. */
+    public void connect(ClusterLoad cluster, String graphId, Runnable onOffer) {
+        neighbours.connect(cluster);
+        offers.connect(() -> cluster.open(graphId, onOffer));
+    }
+
+    /** Withdraws the graph's load and its claims for good. */
+    public void close() {
+        offers.close();
+    }
+
+    public Neighbours neighbours() {
+        return neighbours;
+    }
+
+    public void reported(WorkerSession source, ToSupervisor.Backlog report, long nowNanos) {
+        source.polling = report.polling();
+        graph.get().touch(source.worker);
+        Arrays.stream(report.cleared()).forEach(task -> stalled.remove(task, source.worker));
+        for (int i = 0; i < report.stalled().length; i++) {
+            int task = report.stalled()[i];
+            if (state.isAttemptAt(task, report.attempts()[i], source.worker)) {
+                Move last = moves.get(task);
+                int inVain = last != null && nowNanos - last.nanos() < IN_VAIN_NANOS ? last.streak() : 0;
+                long due = nowNanos + delayNanos(task, inVain);
+                stalled.add(new Stall(task, source, requirement(task, report), due, inVain), nowNanos);
+                offers.forgetRefusals();
+            }
+        }
+    }
+
+    private Requirement requirement(int task, ToSupervisor.Backlog report) {
+        TaskOptions options = state.graph().options(task);
+        boolean isStep = state.graph().operation(task).isStep();
+        return new Requirement(Footprint.of(isStep, options), options.role(), isStep ? report.stepThreads() : 0);
+    }
+
+    private long delayNanos(int task, int movesInVain) {
+        long fetchMicros = graph.get().fetchMicros(task);
+        return (movesInVain > 1 ? FIRST_DELAY_NANOS << Math.min(movesInVain, MOST_DOUBLINGS) : 0)
+                + (fetchMicros > settings.worthMovingMicros() ? fetchMicros * 1000 : 0);
+    }
+
+    public void attemptEnded(int task, int worker) {
+        stalled.remove(task, worker);
+        if (!moves.isEmpty()) {
+            moves.remove(task);
+        }
+    }
+
+    /** Whether time alone has made a decision necessary. */
+    public boolean isDue(long nowNanos) {
+        return stalled.hasNewlyDue(nowNanos) || offers.hasOldRefusals(nowNanos) || !requests.isEmpty();
+    }
+
+    /** Ends a decision by answering the offers and publishing the graph's load. */
+    public void advance(long nowNanos, boolean wantsMoves) {
+        boolean mayMove = wantsMoves && recorder.supports(ClusterFeature.LOAD_REPORTS);
+        stalled.advance(nowNanos);
+        expire(nowNanos);
+        for (Offer offer : offers.take()) {
+            if (!mayMove || stalled.due(offer.requirement()).isEmpty()) {
+                offers.giveBack(offer);
+            } else if (!request(offer, nowNanos)) {
+                offers.decline(offer, nowNanos);
+            }
+        }
+        offers.publish(
+                neighbours.takeChanges(worker -> graph.get().loadOn(worker)),
+                mayMove && neighbours.isActive() ? stalled.dueCounts() : Map.of());
+    }
+
+    private void expire(long nowNanos) {
+        if (offers.hasOldRefusals(nowNanos)) {
+            offers.forgetRefusals();
+        }
+        for (Iterator<Request> open = requests.values().iterator(); open.hasNext(); ) {
+            Request request = open.next();
+            if (nowNanos - request.sentNanos() < ANSWER_NANOS) {
+                return;
+            }
+            offers.giveBack(request.offer());
+            open.remove();
+        }
+    }
+
+    private boolean request(Offer offer, long nowNanos) {
+        WorkerSession target = recorder.sessions()
+                .get(state.workers().find(offer.worker().info().workerId()));
+        List<Stall> chosen =
+                target == null || !isLive(target) ? List.of() : choose(stalled.due(offer.requirement()), target);
+        if (target == null || chosen.isEmpty()) {
+            return false;
+        }
+        chosen.forEach(stalled::remove);
+        int source = chosen.get(0).source().worker;
+        requests.put(
+                nextRequest,
+                new Request(
+                        offer,
+                        target.worker,
+                        chosen.stream().collect(Collectors.toMap(Stall::task, stall -> stall)),
+                        nowNanos));
+        recorder.send(
+                source,
+                new ToWorker.Yield(
+                        nextRequest++,
+                        chosen.stream().mapToInt(Stall::task).toArray(),
+                        neighbours.of(source).isCrowded()));
+        return true;
+    }
+
+    /** Chooses one task for a slot, or several of one worker if they are known to be short. */
+    private List<Stall> choose(Collection<Stall> candidates, WorkerSession target) {
+        List<Stall> chosen = new ArrayList<>();
+        int most = Math.min(MOST_TASKS, (candidates.size() + 1) / 2);
+        long micros = 0;
+        for (Stall stall : candidates) {
+            if (canMove(stall, target)) {
+                long known = graph.get().knownRunMicros(stall.task());
+                micros += known < 0 ? settings.horizonMicros() : known;
+                if (!chosen.isEmpty()
+                        && (chosen.size() == most
+                                || micros > settings.horizonMicros()
+                                || !stall.source().equals(chosen.get(0).source()))) {
+                    break;
+                }
+                chosen.add(stall);
+            }
+        }
+        return chosen;
+    }
+
+    private boolean canMove(Stall stall, WorkerSession target) {
+        return stall.source().worker != target.worker
+                && isLive(stall.source())
+                && !target.refusedOperations.get(state.graph().operationRow(stall.task()));
+    }
+
+    private boolean isLive(WorkerSession session) {
+        return session.adopted
+                && session.drain == null
+                && session.equals(recorder.sessions().get(session.worker));
+    }
+
+    /** Takes a worker's answer, of whose tasks the given ones have just been recorded as retracted. */
+    public void yielded(WorkerSession source, int requestNumber, int[] tasks, long nowNanos) {
+        Request request = requests.remove(requestNumber);
+        if (request != null) {
+            offers.giveBack(request.offer());
+        }
+        // The retraction of a paused graph's task already counts as a recall.
+        if (tasks.length == 0 || state.pause().isPresent()) {
+            return;
+        }
+        neighbours.left(source.worker, nowNanos);
+        for (int task : tasks) {
+            Stall asked = request == null ? null : request.tasks().get(task);
+            int target = request != null && asked != null ? request.target() : ANYWHERE;
+            if (state.tasks().has(task, TaskTable.QUEUED)) {
+                moves.put(
+                        task,
+                        new Move(
+                                state.tasks().attempt(task),
+                                target,
+                                nowNanos,
+                                asked == null ? 0 : asked.movesInVain() + 1));
+            }
+            if (target != ANYWHERE) {
+                Affinity.of(state.graph().options(task))
+                        .ifPresent(partition -> graph.get().rebind(partition, target));
+            }
+        }
+    }
+
+    /** Returns the worker on which a slot was kept for a task, or {@link #ANYWHERE}. */
+    public int destination(int task) {
+        Move move = moves.get(task);
+        return move == null ? ANYWHERE : move.target();
+    }
+
+    /** Whether the next dispatch of a task completes a move. */
+    public boolean isMoving(int task) {
+        Move move = moves.get(task);
+        return move != null
+                && move.attempt() == state.tasks().attempt(task)
+                && state.tasks().has(task, TaskTable.RETRACTED);
+    }
+}
