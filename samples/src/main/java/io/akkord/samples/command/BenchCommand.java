@@ -25,6 +25,7 @@ import io.akkord.samples.bench.exchange.ExchangeBenchCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
 import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
+import io.akkord.samples.bench.sharing.SharingCommand;
 import io.akkord.samples.bench.state.StateBenchCommand;
 import io.akkord.samples.bench.steps.StepsCommand;
 import io.akkord.samples.bench.stream.StreamBenchCommand;
@@ -69,6 +70,7 @@ final class BenchCommand implements Runnable {
                 .add("names", () -> new NamesCommand(terminal))
                 .add("images", () -> new ImageBenchCommand(terminal))
                 .add("cluster", () -> new ClusterBenchCommand(terminal))
+                .add("sharing", () -> new SharingCommand(terminal))
                 .add("stand-ins", () -> new StandInsCommand(terminal))
                 .add("first-result", FirstResultCommand::new)
                 .add("guard", () -> new GuardCommand(terminal))

@@ -10,12 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /** Threads that share a numbered series of submissions. */
-final class Submitters {
+public final class Submitters {
 
     private Submitters() {}
 
     /** Runs the submissions 0 to {@code count - 1}, each once. No further one begins after one has failed. */
-    static void run(int threads, int count, IntConsumer submission) throws InterruptedException, ExecutionException {
+    public static void run(int threads, int count, IntConsumer submission)
+            throws InterruptedException, ExecutionException {
         AtomicInteger next = new AtomicInteger();
         Callable<Integer> submitter = () -> {
             try {

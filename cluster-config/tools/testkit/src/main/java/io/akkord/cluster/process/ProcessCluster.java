@@ -164,8 +164,14 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** As {@link #connect}, with what can be asked of the cluster as a whole. */
     public ClusterAccess access() {
+        return access(Map.of());
+    }
+
+    /** As {@link #access()}, with further settings of the client, such as a user's token file. */
+    public ClusterAccess access(Map<String, String> settings) {
         Config host = ConfigFactory.parseMap(Map.of("akkord.host", launcher.clientHost()));
-        return ClusterClient.connect(host.withFallback(SettingsFiles.load()), addresses());
+        Config own = ConfigFactory.parseMap(settings).withFallback(host);
+        return ClusterClient.connect(own.withFallback(SettingsFiles.load()), addresses());
     }
 
     /** The workers that start from now on have this jar of a program on their class path. */

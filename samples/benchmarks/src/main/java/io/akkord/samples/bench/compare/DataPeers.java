@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /**
  * Options that have the cases of a benchmark measured on other systems too, on the same files. The peers' script answers with a line of
@@ -23,17 +22,8 @@ public final class DataPeers {
     private final String script;
     private final BiPredicate<Double, Double> agreement;
 
-    @Option(
-            names = "--peers",
-            paramLabel = "DIR",
-            description = "Measures other systems first, using the scripts in this directory.")
-    private @Nullable Path peers;
-
-    @Option(
-            names = "--python",
-            description = "Selects the Python interpreter that has the packages of the other systems. Default:"
-                    + " ${DEFAULT-VALUE}.")
-    private String python = "python3";
+    @Mixin
+    private PeerOptions peers = new PeerOptions();
 
     /** Spark, Dask and pandas, whose answers must be ours. */
     public DataPeers() {
@@ -88,7 +78,7 @@ public final class DataPeers {
     /** None unless peers were named. */
     public Figures measure(Path data, List<String> cases, int warm, int runs, RunDirectory run)
             throws IOException, InterruptedException {
-        if (peers == null || cases.isEmpty()) {
+        if (cases.isEmpty()) {
             return new Figures(List.of(), agreement);
         }
         List<String> arguments = List.of(
@@ -96,7 +86,6 @@ public final class DataPeers {
                 "--cases=" + String.join(",", cases),
                 "--warm=" + warm,
                 "--runs=" + runs);
-        return new Figures(
-                new PeerRun(peers, data, python, run.path().resolve("peers.log")).lines(script, arguments), agreement);
+        return new Figures(peers.lines(script, arguments, data, run), agreement);
     }
 }

@@ -2,10 +2,14 @@ package io.akkord.samples.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.terminal.TestTerminal;
 import io.akkord.samples.bench.cluster.ClusterBenchCommand;
 import io.akkord.samples.bench.cluster.StandInsCommand;
+import io.akkord.samples.bench.sharing.SharingCommand;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,23 @@ class BenchProcessesTest {
 
         assertThat(code).isEqualTo(ExitCode.OK);
         assertThat(terminal.data()).singleElement().asString().containsPattern("\"busyPercent\":[5-9]\\d");
+    }
+
+    @Test
+    void graphsThatShareAClusterAreMeasuredInEveryCase() throws IOException {
+        int code = terminal.run(SharingCommand::new, "--graphs=80", "--seconds=3", "--json", "--runs-in=" + folder);
+
+        assertThat(code).isEqualTo(ExitCode.OK);
+        assertThat(terminal.data()).hasSize(1);
+        JsonNode figures = new ObjectMapper().readTree(terminal.data().get(0));
+        assertThat(figures.required("responseRatioToIdeal").asDouble()).isPositive();
+        assertThat(figures.required("shortestJobRatioToIdeal").asDouble()).isPositive();
+        assertThat(figures.required("urgentOvertakenBy").asInt()).isBetween(0, 88);
+        assertThat(figures.required("smallOwnerShare").asDouble(-1)).isBetween(0.0, 1.0);
+        assertThat(figures.required("loneOwnerShare").asDouble()).isPositive().isLessThanOrEqualTo(1);
+        assertThat(figures.required("triesOnBrokenWorker").asInt())
+                .isPositive()
+                .isGreaterThanOrEqualTo(3 * figures.required("failedTasks").asInt());
     }
 
     @Test
