@@ -14,9 +14,7 @@ class TwoProcessesTest {
 
     @Test
     void theSameSeedsGiveTheSameTraceHashInAnotherProcess() throws IOException {
-        String first = hashes();
-        String second = hashes();
-        assertThat(first).isEqualTo(second).isEqualTo(Long.toHexString(TraceHashes.of(1, SEEDS)));
+        assertThat(hashes()).isEqualTo(Long.toHexString(TraceHashes.of(1, SEEDS)));
     }
 
     private static String hashes() throws IOException {

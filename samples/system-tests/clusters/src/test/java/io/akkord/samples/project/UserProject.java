@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +50,9 @@ final class UserProject {
     private static final Pattern TRIMMED_CLASS =
             Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)|scala/(?:compat|concurrent)/java8/[\\w/$]+");
 
+    /** Several tests use the same project, and resolving it takes seconds. */
+    private static final Map<Path, String> CLASS_PATHS = new ConcurrentHashMap<>();
+
     private final Path sources;
     private final Path directory;
     private final String classPath;
@@ -66,7 +70,10 @@ final class UserProject {
     }
 
     static UserProject resolve(Path project, Path directory) throws Exception {
-        return new UserProject(project.resolve("src/main/java"), directory, classPath(project.resolve("pom.xml")));
+        if (!CLASS_PATHS.containsKey(project)) {
+            CLASS_PATHS.put(project, classPath(project.resolve("pom.xml")));
+        }
+        return new UserProject(project.resolve("src/main/java"), directory, CLASS_PATHS.get(project));
     }
 
     private static String classPath(Path pom) throws Exception {
@@ -181,6 +188,9 @@ final class UserProject {
         Run compiler = await(java(
                 resolve("kotlin-compiler", directory).classPath,
                 Stream.of(
+                        // Only the program's classes are under test, so the compiler's own need no verification.
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
                         "-no-stdlib",
                         "-jvm-target",
