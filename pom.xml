@@ -202,6 +202,8 @@
       -XX:+UnlockDiagnosticVMOptions ${test.verification}
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED</test.jvm>
     <test.verification>-XX:-BytecodeVerificationRemote</test.verification>
+    <!-- A JVM that runs tests is ended after this time. -->
+    <test.seconds>1800</test.seconds>
     <!-- Tags of the tests that are not in the first tier. CONTRIBUTING.md describes the tiers. -->
     <excludedGroups>system,kubernetes,release</excludedGroups>
 
@@ -733,7 +735,7 @@
                 junit.jupiter.execution.timeout.thread.mode.default = separate_thread
               </configurationParameters>
             </properties>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that recover, race and time out behave alike inline and with a journal. */
@@ -100,14 +101,25 @@ class ChoicesTest extends OnOneSlot {
     }
 
     @Test
+    void manyFailuresAreEachRecoveredFromWithTheirOwnException() {
+        assertEachIsRecoveredFrom(100);
+    }
+
+    @Test
+    @Tag("release")
     void thousandsOfFailuresAreEachRecoveredFromWithTheirOwnException() {
+        assertEachIsRecoveredFrom(1500);
+    }
+
+    private void assertEachIsRecoveredFrom(int failures) {
         everywhere(session -> {
-            List<Task<String>> all = IntStream.range(0, 1500)
+            List<Task<String>> all = IntStream.range(0, failures)
                     .mapToObj(n -> Task.call(ChoicesTest::parse, "x" + n)
                             .recover(NumberFormatException.class, e -> Task.literal(e.getMessage())))
                     .toList();
             assertThat(session.compute(all))
-                    .isEqualTo(IntStream.range(0, 1500).mapToObj(n -> "x" + n).toList());
+                    .isEqualTo(
+                            IntStream.range(0, failures).mapToObj(n -> "x" + n).toList());
         });
     }
 

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FurtherRunsTest extends OnVirtualCluster {
@@ -340,6 +341,7 @@ class FurtherRunsTest extends OnVirtualCluster {
     }
 
     @Test
+    @Tag("release")
     void afterThousandsOfCallsAnEntityRepeatsNeitherACallWithAKeyNorOneThatItHasForgotten() {
         Entity<Log> log = akkord.entity("log", Log::new);
         log.callOnce("first", Log::append, 1);

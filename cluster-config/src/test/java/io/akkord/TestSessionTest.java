@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,14 +78,24 @@ class TestSessionTest {
 
     @Test
     void eachRunOfAScheduleIsDoneAndAWaitingGraphOutlastsThemAll() {
+        assertAWaitingGraphOutlastsDailyRuns(40);
+    }
+
+    @Test
+    @Tag("release")
+    void aWaitingGraphOutlastsAYearOfDailyRuns() {
+        assertAWaitingGraphOutlastsDailyRuns(365);
+    }
+
+    private void assertAWaitingGraphOutlastsDailyRuns(int days) {
         GraphHandle<String> waiting = akkord.submit("old", Task.awaiting("word", String.class));
         akkord.schedule("tick", Schedule.every("@daily"), due -> due.map(TestSessionTest::post)
                 .effect());
 
-        akkord.advance(Duration.ofDays(365));
+        akkord.advance(Duration.ofDays(days));
         akkord.signal("old", "word", "here");
 
-        assertThat(CALLS).hasSize(365).doesNotHaveDuplicates();
+        assertThat(CALLS).hasSize(days).doesNotHaveDuplicates();
         assertThat(waiting.await()).isEqualTo("here");
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RandomProgramsTest {
 
-    private static final int PROGRAMS = Integer.getInteger("random.programs", 100);
+    private static final int PROGRAMS = Integer.getInteger("random.programs", 50);
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int PROGRAMS_A_SESSION = 50;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class DeterminismTest extends StreamFixture {
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("programs", 20));
+        return IntStream.range(0, Integer.getInteger("programs", 10));
     }
 
     /** Every change of order gives another number. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.storage.testkit.HdfsServer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** By WebHDFS. */
@@ -13,6 +14,14 @@ class HdfsStoreTest extends ServerContract {
     @Override
     HdfsServer server() throws IOException {
         return HdfsServer.shared();
+    }
+
+    /** HDFS is slow to start again. In every build, {@code S3StoreTest} runs this part of the contract. */
+    @Test
+    @Tag("release")
+    @Override
+    void aServerThatIsDeadIsNamedAndOneThatComesBackIsWaitedFor() throws Exception {
+        super.aServerThatIsDeadIsNamedAndOneThatComesBackIsWaitedFor();
     }
 
     @Test

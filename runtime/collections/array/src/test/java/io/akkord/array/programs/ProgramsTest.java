@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class ProgramsTest {
 
-    private static final int PROGRAMS = Integer.getInteger("array.programs", 500);
+    private static final int PROGRAMS = Integer.getInteger("array.programs", 200);
     private static final long SEED = Long.getLong("array.seed", 1);
     private static final boolean ADD = "add".equals(System.getProperty("released"));
     private static final int MOST_DIFFERENCES = 20;

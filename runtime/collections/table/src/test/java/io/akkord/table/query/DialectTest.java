@@ -12,10 +12,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Written queries give what plain DuckDB gives, however their tables are divided. */
 class DialectTest {
+    /** An aggregation, a join with a limit, a semi-join, many joins, an outer join, a view, a correlation, an anti-join. */
+    private static final List<Integer> TYPICAL_OF_TPCH = List.of(1, 3, 4, 5, 13, 15, 17, 22);
+
     private static Oracle oracle;
 
     @BeforeAll
@@ -36,15 +40,24 @@ class DialectTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> theQueriesOfTpchGiveTheRowsOfPlainDuckDb() {
-        return IntStream.rangeClosed(1, 22)
-                .mapToObj(number -> DynamicTest.dynamicTest(
-                        "query " + number,
-                        () -> compare(
-                                text("/io/trino/tpch/queries/q" + number + ".sql")
-                                        .replaceFirst("(?s)CREATE OR REPLACE VIEW (\\w+) AS(.*?);", "WITH $1 AS ($2)")
-                                        .replace(";", ""),
-                                true)));
+    Stream<DynamicTest> typicalQueriesOfTpchGiveTheRowsOfPlainDuckDb() {
+        return tpch(TYPICAL_OF_TPCH.stream());
+    }
+
+    @TestFactory
+    @Tag("release")
+    Stream<DynamicTest> theOtherQueriesOfTpchGiveTheRowsOfPlainDuckDb() {
+        return tpch(IntStream.rangeClosed(1, 22).boxed().filter(number -> !TYPICAL_OF_TPCH.contains(number)));
+    }
+
+    private static Stream<DynamicTest> tpch(Stream<Integer> numbers) {
+        return numbers.map(number -> DynamicTest.dynamicTest(
+                "query " + number,
+                () -> compare(
+                        text("/io/trino/tpch/queries/q" + number + ".sql")
+                                .replaceFirst("(?s)CREATE OR REPLACE VIEW (\\w+) AS(.*?);", "WITH $1 AS ($2)")
+                                .replace(";", ""),
+                        true)));
     }
 
     private static void compare(String sql, boolean inOrder) throws Exception {

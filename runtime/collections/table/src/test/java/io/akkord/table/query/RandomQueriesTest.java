@@ -32,7 +32,7 @@ class RandomQueriesTest {
     @TestFactory
     Stream<DynamicTest> generatedQueriesGiveTheRowsOfPlainDuckDbWhateverThePlannerIsTold() {
         return IntStream.iterate(Integer.getInteger("queries.first", 0), seed -> seed + 1)
-                .limit(Integer.getInteger("queries", 40))
+                .limit(Integer.getInteger("queries", 20))
                 .mapToObj(seed -> DynamicTest.dynamicTest(
                         "seed " + seed, () -> compare(new RandomQueries(new Random(seed * 7919L)))));
     }

@@ -14,6 +14,7 @@ import io.akkord.cluster.survival.Mixing;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +50,9 @@ class DrainClusterTest {
         reached.get(2, TimeUnit.MINUTES);
     }
 
+    /** In every build, {@code ScalingProcessesTest} drains worker processes while a graph runs. */
     @Test
+    @Tag("release")
     void aDrainedWorkerCostsNothingAndTheLastOneOnlyWhatCanBeMadeAgain() throws Exception {
         try (ProcessCluster cluster = ProcessCluster.start(Plan.of(directory.resolve("node"), 2));
                 Session session = cluster.connect()) {

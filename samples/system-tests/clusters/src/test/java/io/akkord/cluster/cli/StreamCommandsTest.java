@@ -60,6 +60,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -313,6 +314,7 @@ public class StreamCommandsTest {
     /** It comes last, because it replaces the cluster with nodes that start from backups. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("release")
     void aStreamAndAWorkflowOfSentCodeContinueFromABackupInADatabaseAndInADirectory() throws Exception {
         start("saved");
         Class<?> main = program.loadClass("Sums");

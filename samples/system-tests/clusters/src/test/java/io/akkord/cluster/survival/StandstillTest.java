@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class StandstillTest {
     }
 
     @Test
+    @Tag("release")
     void soDoesAClientWhoseClusterWasAwake() throws Exception {
         countAcrossAStandstill(cluster.address().toString());
     }

@@ -208,7 +208,9 @@ class BagProcessesTest {
         }
     }
 
+    /** In every build, {@code UserProjectsTest} sends a program's records and functions to a worker. */
     @Test
+    @Tag("release")
     void recordsAndLambdasThatNoWorkerHasComeWithTheirProgram() throws Exception {
         Path sales = Files.writeString(
                 folder.resolve("sales.jsonl"),

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +30,10 @@ final class PrimeServiceTest {
     @TempDir
     private Path directory;
 
+    /** In every build, {@code TracedServiceTest} runs a Spring Boot service over HTTP. */
     @Test
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("release")
     void itCountsIsHealthyAndAnswersWhatItWasAskedBeforeItEnds() throws Exception {
         Process service = UserProject.resolve(PROJECT, directory)
                 .start(

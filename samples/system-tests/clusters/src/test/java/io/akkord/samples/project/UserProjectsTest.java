@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,7 +76,9 @@ final class UserProjectsTest {
         assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 
+    /** In every build, {@code SentCodeClusterTest} starts a program from its source. */
     @Test
+    @Tag("release")
     void aProgramIsStartedFromItsSourceTooAndWithTheOptionsOfCollections() throws Exception {
         Run run = UserProject.resolve("plain", directory)
                 .runFromSource("-Dakkord.array.native=false", "-Dakkord.image.kernel=java");
@@ -96,6 +99,7 @@ final class UserProjectsTest {
     }
 
     @Test
+    @Tag("release")
     void tablesNeedOneMoreDependency() throws Exception {
         Run run = UserProject.resolve("tables", directory).run();
 

@@ -11,13 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server that tests and samples start by themselves, as whoever they run. */
 class PostgresServerTest {
 
+    /** In every build, {@code PostgresOutageTest} stops and starts a server. */
     @Test
+    @Tag("release")
     void aStoppedServerComesBackWithItsData() {
         try (PostgresServer server = PostgresServer.startWithoutSync()) {
             PostgresSchema schema = new PostgresSchema(server.access());
@@ -33,7 +36,9 @@ class PostgresServerTest {
         }
     }
 
+    /** In every build, {@code ChaosProcessesTest} kills and starts a server. */
     @Test
+    @Tag("release")
     void aKilledServerComesBackWithItsData() {
         try (PostgresServer server = PostgresServer.start()) {
             PostgresSchema schema = new PostgresSchema(server.access());

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,7 +93,9 @@ class BucketProcessesTest {
         nodes.forEach(NodeProcess::kill);
     }
 
+    /** In every build, {@code BucketCheckpointsTest} uses a bucket and {@code SentCodeClusterTest} kills all nodes. */
     @Test
+    @Tag("release")
     void aGraphGoesOnFromTheBucketAfterAllWereKilledAndNothingRecordedRunsAgain() throws IOException {
         Path notes = Files.createFile(directory.resolve("notes"));
         Path gate = Files.createFile(directory.resolve("gate"));

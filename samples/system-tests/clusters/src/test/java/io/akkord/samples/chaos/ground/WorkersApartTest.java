@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,9 @@ class WorkersApartTest {
         }
     }
 
+    /** In every build, {@code ChaosProcessesTest} cuts real networks and {@code SoakTest} parts simulated workers. */
     @Test
+    @Tag("release")
     void bothGoOnAndWhatOneNeedsOfTheOtherIsMadeAgain() throws Exception {
         try (Networks networks = networks();
                 ProcessCluster cluster = ProcessCluster.start(Plan.of(directory, 2), new Apart(networks));
