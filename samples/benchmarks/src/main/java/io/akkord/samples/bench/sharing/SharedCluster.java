@@ -37,14 +37,27 @@ final class SharedCluster implements AutoCloseable {
 
     /** @param settings further settings of all nodes, each as {@code key=value} */
     SharedCluster(Path directory, String... settings) throws IOException {
-        Plan plan = Plan.of(Files.createDirectories(directory).toAbsolutePath(), WORKERS)
+        Plan plan = Plan.of(Files.createDirectories(directory).toAbsolutePath(), 0)
                 .withSlots(SLOTS_PER_WORKER)
-                .withFlags(JvmFlags.AS_LAUNCHED)
+                .withFlags(JvmFlags.QUICK.with("-Xmx2g"))
                 .withAllow(Place.ALLOWED);
         for (String setting : settings) {
             plan = plan.withSetting(setting);
         }
         processes = ProcessCluster.start(withUser(withUser(plan, FIRST_OWNER), SECOND_OWNER));
+        startWorkers();
+    }
+
+    /** Workers that start together can starve each other on a small machine, until one is taken for dead. */
+    private void startWorkers() {
+        try {
+            for (int worker = 0; worker < WORKERS; worker++) {
+                processes.addWorker();
+            }
+        } catch (RuntimeException e) {
+            processes.close();
+            throw e;
+        }
     }
 
     private static Plan withUser(Plan plan, String name) {
