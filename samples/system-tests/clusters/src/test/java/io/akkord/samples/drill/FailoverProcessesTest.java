@@ -24,9 +24,7 @@ class FailoverProcessesTest {
     @TempDir
     Path folder;
 
-    /** In every build, {@code ChaosProcessesTest} kills one of several coordinators. */
     @Test
-    @Tag("release")
     void aGraphWhoseCoordinatorWasKilledGoesOnElsewhereWithAllThatWasDone() {
         assertThat(failover("--tasks", "800", "--task-millis", "20"))
                 .contains("\"wrong\":0", "\"recordedRunAgain\":0", "\"doneMeanwhileRunAgain\":0", "\"strayWrites\":0");
