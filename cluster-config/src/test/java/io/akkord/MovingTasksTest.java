@@ -40,6 +40,8 @@ class MovingTasksTest extends InEverySession {
                                 data.toString(),
                                 "akkord.port",
                                 0,
+                                "akkord.allow",
+                                List.of(MovingTasksTest.class.getName()),
                                 "akkord.join",
                                 node.address().toString(),
                                 "akkord.worker.slots",
