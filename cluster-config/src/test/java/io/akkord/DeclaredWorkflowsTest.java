@@ -87,6 +87,16 @@ class DeclaredWorkflowsTest extends OnVirtualCluster {
         assertThat(LEDGER).containsExactly("coupon", "ship");
     }
 
+    @Test
+    void aSleepingWorkflowKeepsThePermitOfItsLimit() {
+        for (String name : List.of("first", "second")) {
+            akkord.submit(name, Task.call(DeclaredWorkflowsTest::order, name).withLimit("orders", 1));
+            pass(20);
+        }
+
+        assertThat(LEDGER).containsExactly("first");
+    }
+
     @Workflow("test-guarded")
     static void guarded() {
         try {

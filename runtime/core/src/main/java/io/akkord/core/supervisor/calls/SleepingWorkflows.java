@@ -77,10 +77,17 @@ public final class SleepingWorkflows {
                 && session.adopted
                 && session.waitsFor.getOrDefault(task, CallTable.NONE) == call
                 && state.calls().awaitedLastBy(task) == call
-                && isAsleep(task)) {
+                && isAsleep(task)
+                && !holdsPermit(task)) {
             session.waitsFor.remove(task);
             recorder.record(new GraphEvent.TasksRetracted(worker, new int[] {task}));
             recorder.drop(worker, new ToWorker.Cancel(new int[] {task}));
         }
+    }
+
+    /** A workflow that is unloaded would let another task into its concurrency limit. */
+    private boolean holdsPermit(int task) {
+        return state.graph().options(task).limits().stream()
+                .anyMatch(limit -> limit.period().isZero());
     }
 }
