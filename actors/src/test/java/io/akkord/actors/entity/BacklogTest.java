@@ -63,7 +63,6 @@ class BacklogTest {
         catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
         assertThat(client.receiveSeveralMessages(2, Duration.ofSeconds(30)))
                 .isEqualTo(List.of(
-                        new CatalogueReply.Entered("last"),
-                        new CatalogueReply.Listing(List.of("last"), List.of("never-entered"))));
+                        new CatalogueReply.Entered("last"), new CatalogueReply.Listing(List.of("last"), List.of())));
     }
 }

@@ -27,7 +27,7 @@ class MutantsTest {
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
             new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
-            new Kill("old-epoch-at-supervisor", 316, Invariant.GRAPH_ENDS),
+            new Kill("old-epoch-at-supervisor", 491, Invariant.GRAPH_ENDS),
             new Kill("old-incarnation-at-peer", 52, Invariant.GRAPH_ENDS),
             new Kill("unordered-frames", 28, Invariant.EXPOSED_IS_LATEST),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),

@@ -111,7 +111,10 @@ public final class Catalogue {
 
     private void leave(CatalogueCommand.LeaveGraph leave) {
         quotas.closed(leave.graph());
-        if (refusal.isEmpty() && !isOpen(leave.graph()) && !state.closed().containsKey(leave.graph())) {
+        if (!retention.keepsEveryHistory()
+                && refusal.isEmpty()
+                && !isOpen(leave.graph())
+                && !state.closed().containsKey(leave.graph())) {
             // A supervisor has crashed after the graph's end without ever having entered it, and it must still be
             // pruned.
             register.open(leave.graph(), () -> {});

@@ -149,12 +149,15 @@ public final class ClusterLoad {
                     changed.add(offer.worker());
                 }
             }
+            unwanted.stream()
+                    .filter(offer -> !update.unwanted().contains(offer))
+                    .forEach(offer -> changed.add(offer.worker()));
             return want(update) ? workers.values() : changed;
         }
 
         /** Returns whether a slot that was free before may now be of use. */
         private boolean want(LoadUpdate update) {
-            boolean wantsMore = !update.unwanted().containsAll(unwanted);
+            boolean wantsMore = false;
             for (Requirement former : wanted) {
                 if (!update.wanted().containsKey(former)) {
                     waiting.set(this, former, 0);
@@ -165,12 +168,16 @@ public final class ClusterLoad {
                         .map(Offer::requirement)
                         .filter(want.getKey()::equals)
                         .count();
-                wantsMore |= !waiting.has(this, want.getKey());
+                wantsMore |= waiting.mayFindFreeSlot(this, want.getKey());
                 waiting.set(this, want.getKey(), want.getValue() - (int) offered);
             }
             wanted = update.wanted().keySet();
             unwanted = update.unwanted();
             return wantsMore;
+        }
+
+        boolean acceptsAll() {
+            return unwanted.isEmpty();
         }
 
         boolean accepts(Offer offer) {

@@ -3,6 +3,7 @@ package io.akkord.core.load;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,12 @@ final class OfferQueues {
         }
     }
 
-    boolean has(ClusterLoad.Account graph, Requirement requirement) {
-        return queues.getOrDefault(requirement, Map.of()).containsKey(graph);
+    /** No slot can be free for a graph that is already waiting, or behind one that would take any offer. */
+    boolean mayFindFreeSlot(ClusterLoad.Account graph, Requirement requirement) {
+        Set<ClusterLoad.Account> queue =
+                queues.getOrDefault(requirement, Map.of()).keySet();
+        return !queue.contains(graph)
+                && (queue.isEmpty() || !queue.iterator().next().acceptsAll());
     }
 
     /** Offers one slot to the graph that has waited longest for such a worker, and returns that graph, which moves to the end. */

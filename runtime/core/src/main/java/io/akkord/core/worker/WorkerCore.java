@@ -471,6 +471,7 @@ public final class WorkerCore {
      * @param registrations gives the registration under which a graph is linked
      */
     public LoadByCoordinator surveyLoad(ToLongFunction<String> registrations) {
+        slots.bundles().settleOverdue(tellEnded);
         return survey.run(graphs.values(), registrations);
     }
 

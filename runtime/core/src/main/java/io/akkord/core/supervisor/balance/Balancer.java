@@ -44,7 +44,7 @@ public final class Balancer {
     private static final int MOST_DOUBLINGS = 10;
     private static final int MOST_TASKS = 256;
 
-    private record Request(Offer offer, int target, Map<Integer, Stall> tasks, long sentNanos) {}
+    private record Request(Offer offer, WorkerSession source, int target, Map<Integer, Stall> tasks, long sentNanos) {}
 
     /** @param streak counts this move and those in vain before it */
     private record Move(int attempt, int target, long nanos, int streak) {}
@@ -57,6 +57,9 @@ public final class Balancer {
     private final StalledTasks stalled = new StalledTasks();
     private final SlotOffers offers = new SlotOffers();
     private final Map<Integer, Request> requests = new LinkedHashMap<>();
+
+    /** The unanswered requests whose slots are no longer kept. */
+    private final Map<Integer, Request> overdue = new HashMap<>();
 
     /** Each move is known until the attempt that follows it has ended. */
     private final Map<Integer, Move> moves = new HashMap<>();
@@ -146,12 +149,15 @@ public final class Balancer {
         if (offers.hasOldRefusals(nowNanos)) {
             offers.forgetRefusals();
         }
-        for (Iterator<Request> open = requests.values().iterator(); open.hasNext(); ) {
-            Request request = open.next();
+        overdue.values().removeIf(request -> !isLive(request.source()));
+        for (Iterator<Map.Entry<Integer, Request>> open = requests.entrySet().iterator(); open.hasNext(); ) {
+            Map.Entry<Integer, Request> next = open.next();
+            Request request = next.getValue();
             if (nowNanos - request.sentNanos() < ANSWER_NANOS) {
                 return;
             }
             offers.giveBack(request.offer());
+            overdue.put(next.getKey(), request);
             open.remove();
         }
     }
@@ -170,6 +176,7 @@ public final class Balancer {
                 nextRequest,
                 new Request(
                         offer,
+                        chosen.get(0).source(),
                         target.worker,
                         chosen.stream().collect(Collectors.toMap(Stall::task, stall -> stall)),
                         nowNanos));
@@ -220,6 +227,8 @@ public final class Balancer {
         Request request = requests.remove(requestNumber);
         if (request != null) {
             offers.giveBack(request.offer());
+        } else {
+            request = overdue.remove(requestNumber);
         }
         // The retraction of a paused graph's task already counts as a recall.
         if (tasks.length == 0 || state.pause().isPresent()) {

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -77,9 +78,15 @@ final class AllowedWorkers {
         setFor(everybody, TaskOptions.DEFAULT);
     }
 
-    /** From the next {@link #reset} on, a partition prefers this worker. */
+    /** From now on a partition prefers this worker. */
     void rebind(Affinity partition, int worker) {
         rebound.put(partition, worker);
+        withCode.clear();
+        for (int row = 0; row < setOfRow.length; row++) {
+            if (Affinity.of(state.graph().optionsAt(row)).equals(Optional.of(partition))) {
+                setOfRow[row] = UNKNOWN;
+            }
+        }
     }
 
     /** Updates the candidate's keys in all sets that it is in. */

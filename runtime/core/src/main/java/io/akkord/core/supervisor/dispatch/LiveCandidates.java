@@ -177,14 +177,15 @@ final class LiveCandidates extends TasksToPlace {
         return ready(candidate) < slots[candidate] && !others[candidate].isAvoided();
     }
 
-    /** Whether a worker without credit could get some when other graphs leave it. */
+    /** Whether tasks are left, and a worker without credit could get some when other graphs leave it. */
     boolean dependsOnNeighbours() {
-        for (int candidate = 0; candidate < workers.length; candidate++) {
-            if (others[candidate].isAvoided() || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate))) {
-                return true;
-            }
+        int undispatched = state.unfinished() + state.counts().reruns();
+        boolean mayGainCredit = false;
+        for (int candidate = 0; candidate < workers.length && undispatched > 0; candidate++) {
+            undispatched -= state.workers().inFlight(workers[candidate]);
+            mayGainCredit |= others[candidate].isAvoided() || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate));
         }
-        return false;
+        return mayGainCredit && undispatched > 0;
     }
 
     @Override
@@ -195,7 +196,6 @@ final class LiveCandidates extends TasksToPlace {
     @Override
     public void rebind(Affinity partition, int worker) {
         allowed.rebind(partition, worker);
-        version = -1;
     }
 
     /** Notes a candidate that tasks wait for, if it has credit of either kind. */

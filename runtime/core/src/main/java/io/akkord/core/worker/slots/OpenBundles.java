@@ -90,7 +90,7 @@ public final class OpenBundles {
     }
 
     /** Closes those that take longer than they should: what their tasks have made ready outside of them waits. */
-    boolean settleOverdue(BiConsumer<TaskRow, Outcome> succeeded) {
+    public boolean settleOverdue(BiConsumer<TaskRow, Outcome> succeeded) {
         if (open.isEmpty()) {
             return false;
         }

@@ -268,9 +268,15 @@ public final class TaskRow {
 
     /** Whether it is ready and may leave for a free slot. A declared workflow also may between two calls, and is then replayed. */
     public boolean mayBeYielded() {
-        return state == State.READY
-                && tries == 0
-                && (waited == null || (graph.workflowOperations.get(operation) && !options.effect()));
+        return state == State.READY && tries == 0 && (waited == null || isReplayable());
+    }
+
+    /** A replay would give up the permits of the present try, and restart its deadline. */
+    private boolean isReplayable() {
+        return graph.workflowOperations.get(operation)
+                && !options.effect()
+                && !isLimited()
+                && options.deadline().isEmpty();
     }
 
     /** Whether it may be given back when the supervisor asks for any tasks, without knowing where they can go. */
