@@ -94,7 +94,7 @@ class TopicSinkTest {
 
     @Test
     void workersThatTakeTurnsWriteEachBatchOnceWithoutAFailure() throws Exception {
-        Topic topic = kafka.create("turns", 2);
+        Topic topic = kafka.create("movers", 2);
         try (Provisions a = newWorker();
                 Provisions b = newWorker()) {
             String memo = "";
@@ -106,7 +106,7 @@ class TopicSinkTest {
             // The answer was lost, so the other worker repeats the batch.
             write(b, topic, 3, Instant.now(), memo);
         }
-        assertThat(kafka.values("turns")).hasSize(4);
+        assertThat(kafka.values("movers")).hasSize(4);
     }
 
     @Test
