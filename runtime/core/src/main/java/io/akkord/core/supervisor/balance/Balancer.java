@@ -55,6 +55,7 @@ public final class Balancer {
     private final Supplier<GraphLoad> graph;
     private final Neighbours neighbours = new Neighbours();
     private final StalledTasks stalled = new StalledTasks();
+    private final FailingWorkers failing = new FailingWorkers();
     private final SlotOffers offers = new SlotOffers();
     private final Map<Integer, Request> requests = new LinkedHashMap<>();
 
@@ -82,6 +83,10 @@ public final class Balancer {
     /** Withdraws the graph's load and its claims for good. */
     public void close() {
         offers.close();
+    }
+
+    public FailingWorkers failing() {
+        return failing;
     }
 
     public Neighbours neighbours() {
@@ -165,8 +170,9 @@ public final class Balancer {
     private boolean request(Offer offer, long nowNanos) {
         WorkerSession target = recorder.sessions()
                 .get(state.workers().find(offer.worker().info().workerId()));
-        List<Stall> chosen =
-                target == null || !isLive(target) ? List.of() : choose(stalled.due(offer.requirement()), target);
+        List<Stall> chosen = target == null || !isLive(target) || failing.contains(target.worker, nowNanos)
+                ? List.of()
+                : choose(stalled.due(offer.requirement()), target);
         if (target == null || chosen.isEmpty()) {
             return false;
         }

@@ -233,4 +233,16 @@ class BalancerTest {
         decide();
         assertThat(bench.sent("a", ToWorker.Yield.class)).hasSize(1);
     }
+
+    @Test
+    void aWorkerOnWhichTasksKeepFailingAttractsNoneForAWhile() {
+        submit(TaskOptions.DEFAULT.withExpectedRun(Duration.ofSeconds(1)), NONE, NONE, NONE, NONE);
+        IntStream.rangeClosed(1, 3).forEach(task -> bench.fail("b", task));
+
+        assertThat(stall(0)).isEmpty();
+
+        bench.now += 11 * SECOND;
+        decide();
+        assertThat(bench.sent("a", ToWorker.Yield.class)).hasSize(1);
+    }
 }
