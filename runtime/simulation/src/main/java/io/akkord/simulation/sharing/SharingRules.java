@@ -16,16 +16,15 @@ final class SharingRules {
     private static final long MOST_WITHOUT_PROGRESS = 120 * SimRandom.SECOND;
 
     private final Ledger ledger;
-    private final boolean allowsIdleSlots;
+
     private long excusedUntil;
     private long nextSecond;
 
     /** The largest total weight of the graphs that were open together. */
     private long mostWeight;
 
-    SharingRules(Ledger ledger, boolean allowsIdleSlots) {
+    SharingRules(Ledger ledger) {
         this.ledger = ledger;
-        this.allowsIdleSlots = allowsIdleSlots;
     }
 
     /** Slots may idle until this time, because the cluster recovers from a fault. */
@@ -35,7 +34,7 @@ final class SharingRules {
 
     /** Must be called many times a second. */
     void check(long now) {
-        if (!allowsIdleSlots && now - MOST_IDLE > excusedUntil) {
+        if (now - MOST_IDLE > excusedUntil) {
             ledger.open().stream()
                     .filter(graph -> graph.job.followsLoad())
                     .forEach(graph -> checkIdleSlots(graph, now - MOST_IDLE));

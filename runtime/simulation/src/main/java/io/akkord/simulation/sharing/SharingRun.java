@@ -45,7 +45,7 @@ public final class SharingRun implements SeededRun {
         this.plan = scenario.plan();
         this.cluster = new SimCluster(plan, new SimRandom(plan.seed()), options);
         this.ledger = new Ledger(cluster.time());
-        this.rules = new SharingRules(ledger, scenario.allowsIdleSlots);
+        this.rules = new SharingRules(ledger);
         cluster.observeBy(ledger);
     }
 

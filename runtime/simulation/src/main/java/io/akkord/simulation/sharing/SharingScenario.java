@@ -27,7 +27,6 @@ public final class SharingScenario {
 
     final List<WorkerSpec> workers;
     final List<Incident> incidents = new ArrayList<>();
-    boolean allowsIdleSlots;
     int coordinators = 1;
     private ClusterSpec cluster;
     private long seed = 1;
@@ -75,12 +74,6 @@ public final class SharingScenario {
     /** Also recounts the state after each commit and replays the journals, which is slower. */
     public SharingScenario checked() {
         scrutiny = Plan.Scrutiny.ALL;
-        return this;
-    }
-
-    /** Lets slots idle, so that a run which would violate {@code NO_SLOT_IDLES} can be measured. */
-    public SharingScenario allowIdleSlots() {
-        allowsIdleSlots = true;
         return this;
     }
 
