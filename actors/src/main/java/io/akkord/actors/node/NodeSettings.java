@@ -2,9 +2,10 @@ package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
-import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.handshake.Handshake;
@@ -75,7 +76,11 @@ public record NodeSettings(
             Duration lockLease,
             int snapshotEvery,
             int keepEvents,
-            RetentionPolicy retention) {}
+            RetentionPolicy retention) {
+        public Pools pools() {
+            return Pools.NONE;
+        }
+    }
 
     /**
      * What decides where and when tasks go.

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.allocation.PoolUse;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.DemandGaps;
 import io.akkord.execution.clock.AwakeClock;
@@ -42,6 +43,7 @@ public final class Statistics implements Extension {
     private final ConditionAges pauses = new ConditionAges(GraphStatus.PAUSED_SINCE);
     private volatile Map<String, Accounts.Use> quotaUse = Map.of();
     private volatile int openGraphs;
+    private volatile List<PoolUse> poolUse = List.of();
     private volatile boolean kept;
 
     public static Statistics get(ActorSystem<?> system) {
@@ -69,6 +71,16 @@ public final class Statistics implements Extension {
     public void catalogueHas(int open, Map<String, Accounts.Use> use) {
         openGraphs = open;
         quotaUse = use;
+    }
+
+    /** From the allocator, once a second, if it is on this node. */
+    public void allocatorHas(List<PoolUse> use) {
+        poolUse = use;
+    }
+
+    /** The pools that are configured or in use. The list is empty where the allocator is not. */
+    public List<PoolUse> poolUse() {
+        return poolUse;
     }
 
     /** What counts against the quota of an owner; nothing where the catalogue is not. */

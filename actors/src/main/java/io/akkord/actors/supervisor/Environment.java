@@ -57,7 +57,8 @@ public record Environment(
                 new CompactionRule(settings.coordinator().keepEvents()),
                 settings.coordinator().clientLease(),
                 lingering,
-                settings.access().users());
+                settings.access().users(),
+                settings.coordinator().pools());
     }
 
     /** The node's settings, as the core takes them. */

@@ -1,9 +1,9 @@
 package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
+import io.akkord.core.allocation.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
-import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.transfer.PortRange;
 import java.nio.file.Path;

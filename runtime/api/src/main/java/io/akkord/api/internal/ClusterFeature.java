@@ -50,6 +50,8 @@ public enum ClusterFeature {
     FURTHER_RUNS(4, "further runs under one name, and updates"),
     WORKFLOW_RESET(4, "running a workflow again from a step"),
     LOAD_REPORTS(4, "reports of the load and the stalled tasks of workers"),
+    ALLOCATION(4, "pools, priorities of graphs and tasks with several slots"),
+    WORKER_HEALTH(4, "retries on other workers"),
     ;
 
     private final int version;

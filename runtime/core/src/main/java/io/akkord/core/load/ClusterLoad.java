@@ -23,6 +23,11 @@ public final class ClusterLoad {
     private final Map<String, Account> accounts = new HashMap<>();
     private volatile Map<String, WorkerLoad> workers = Map.of();
     private volatile long version;
+    private final RunTimes runTimes = new RunTimes();
+
+    public RunTimes runTimes() {
+        return runTimes;
+    }
 
     /** Returns a number that differs after each change. */
     public long version() {

@@ -14,4 +14,9 @@ public record Footprint(boolean step, Map<String, Integer> resources) {
         }
         return new Footprint(isStep, options.resources());
     }
+
+    /** Returns the number of slots that the task occupies. */
+    public int slots() {
+        return step ? 0 : 1;
+    }
 }

@@ -107,7 +107,7 @@ public record Plan(
                 usual.retention().longest(),
                 isExact() ? Duration.ofNanos(Long.MAX_VALUE) : Duration.ofMillis(seed % 5 * 50));
         return new SupervisorSettings(
-                node, node, 0, settings, compaction(), usual.clientLease(), retention, usual.users());
+                node, node, 0, settings, compaction(), usual.clientLease(), retention, usual.users(), usual.pools());
     }
 
     /** In every second schedule a worker freezes because its machine sleeps, whose monotonic clock stands meanwhile. */

@@ -219,6 +219,7 @@ public final class Balancer {
     private boolean canMove(Stall stall, WorkerSession target) {
         return stall.source().worker != target.worker
                 && isLive(stall.source())
+                && !failing.avoids(stall.task(), target.worker)
                 && !target.refusedOperations.get(state.graph().operationRow(stall.task()));
     }
 

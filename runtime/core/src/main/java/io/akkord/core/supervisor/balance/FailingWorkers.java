@@ -24,4 +24,14 @@ public final class FailingWorkers {
         Streak streak = streaks.get(worker);
         return streak != null && streak.failures() >= FAILURES_IN_A_ROW && nowNanos - streak.lastNanos() < MEMORY_NANOS;
     }
+
+    /** Whether the next try of a task should go to another worker, if there is one. */
+    public boolean avoids(int task, int worker) {
+        return false;
+    }
+
+    /** Whether {@link #avoids} may hold for this task. */
+    public boolean concerns(int task) {
+        return false;
+    }
 }

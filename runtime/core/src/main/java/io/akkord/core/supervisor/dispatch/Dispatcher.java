@@ -274,8 +274,11 @@ public final class Dispatcher {
      * least loaded allowed worker, whatever its credit.
      */
     private boolean chooseForQueued(DispatchPolicy plan, int task) {
-        if (links.concerns(task)) {
-            int near = plan.candidates.leastLoadedOfAll(task, worker -> !links.partsFromReader(task, worker));
+        if (links.concerns(task) || balancer.failing().concerns(task)) {
+            int near = plan.candidates.leastLoadedOfAll(
+                    task,
+                    worker -> !(links.concerns(task) && links.partsFromReader(task, worker))
+                            && !balancer.failing().avoids(task, worker));
             if (near >= 0) {
                 return choice.choose(near, plan.candidates.startMicros(near), Long.MAX_VALUE);
             }

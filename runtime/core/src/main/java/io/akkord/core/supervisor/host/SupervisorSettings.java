@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.host;
 
 import io.akkord.core.access.Users;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import java.time.Duration;
@@ -20,7 +21,8 @@ public record SupervisorSettings(
         CompactionRule compaction,
         Duration clientLease,
         IdleSupervisorRetention retention,
-        Users users) {
+        Users users,
+        Pools pools) {
     /** Returns the defaults of a node that has no transfer server. */
     public static SupervisorSettings usual(String node, SchedulerSettings scheduling) {
         return new SupervisorSettings(
@@ -31,6 +33,7 @@ public record SupervisorSettings(
                 new CompactionRule(100_000),
                 Duration.ofMinutes(5),
                 new IdleSupervisorRetention(Duration.ofMinutes(1)),
-                Users.NOBODY);
+                Users.NOBODY,
+                Pools.NONE);
     }
 }

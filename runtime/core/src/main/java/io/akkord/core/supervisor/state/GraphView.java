@@ -114,6 +114,21 @@ public interface GraphView extends Vertices {
     /** How the graph is run; only asked for once it is submitted. */
     GraphOptions options();
 
+    /** The pool that was chosen for the graph. Without one, it belongs to the pool of its owner. */
+    default Optional<String> pool() {
+        return Optional.empty();
+    }
+
+    /** The graph's rank within its pool, where higher values run first. */
+    default int priority() {
+        return 0;
+    }
+
+    /** The graph's share among those of its pool and priority. */
+    default int weight() {
+        return options().weight();
+    }
+
     /** How it ended; null before. */
     GraphStatus.@Nullable State outcome();
 

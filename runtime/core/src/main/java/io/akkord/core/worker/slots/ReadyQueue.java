@@ -1,5 +1,6 @@
 package io.akkord.core.worker.slots;
 
+import io.akkord.core.allocation.GraphOrdering;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.worker.state.GraphQueue;
 import io.akkord.core.worker.state.GraphQueue.Entry;

@@ -1,5 +1,6 @@
 package io.akkord.core.worker.slots;
 
+import io.akkord.core.allocation.GraphOrdering;
 import java.util.Map;
 
 /**

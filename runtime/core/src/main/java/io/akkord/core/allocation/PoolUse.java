@@ -1,0 +1,12 @@
+package io.akkord.core.allocation;
+
+/**
+ * What the graphs of one pool take and wait for at one moment.
+ *
+ * @param slots the slots that their tasks occupy
+ * @param queuedGraphs the graphs that wait for a slot and have none
+ * @param passivatedTasks the ready tasks of those queued graphs that have no supervisor
+ * @param passivatedMicros the expected work of these graphs
+ */
+public record PoolUse(
+        String pool, Pool settings, double slots, int queuedGraphs, long passivatedTasks, long passivatedMicros) {}
