@@ -232,8 +232,8 @@ public final class NodeRuntime implements AutoCloseable {
     }
 
     private ActorRef<CatalogueCommand> startCatalogue() {
-        Behavior<CatalogueCommand> keeper = Behaviors.setup(context ->
-                CatalogueKeeper.create(settings.storage(), settings.coordinator(), leftovers, index.orElseThrow()));
+        Behavior<CatalogueCommand> keeper = Behaviors.setup(context -> CatalogueKeeper.create(
+                settings.storage(), settings.coordinator(), workers.loads(), leftovers, index.orElseThrow()));
         if (Addresses.isAlone(system)) {
             return system.systemActorOf(keeper, CATALOGUE, ACTORS);
         }

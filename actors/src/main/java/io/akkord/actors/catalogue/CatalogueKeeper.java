@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -27,13 +28,14 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
             ActorContext<CatalogueCommand> context,
             NodeSettings.Storage storage,
             NodeSettings.Coordinator settings,
+            ClusterLoad loads,
             AbandonedGraphs leftovers,
             GraphIndex index) {
         super(context);
         this.catalogue = new EntityIncarnations(
                 GraphCatalogue.NAME,
                 context,
-                lives -> GraphCatalogue.create(storage, settings.retention(), leftovers, index, lives));
+                lives -> GraphCatalogue.create(storage, settings, loads, leftovers, index, lives));
         this.coordination = new EntityIncarnations(
                 CoordinationEventSchema.ID,
                 context,
@@ -50,9 +52,10 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
     public static Behavior<CatalogueCommand> create(
             NodeSettings.Storage storage,
             NodeSettings.Coordinator settings,
+            ClusterLoad loads,
             AbandonedGraphs leftovers,
             GraphIndex index) {
-        return Behaviors.setup(context -> new CatalogueKeeper(context, storage, settings, leftovers, index));
+        return Behaviors.setup(context -> new CatalogueKeeper(context, storage, settings, loads, leftovers, index));
     }
 
     @Override

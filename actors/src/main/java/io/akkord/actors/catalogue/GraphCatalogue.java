@@ -14,10 +14,13 @@ import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.core.allocation.PoolUse;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueHost;
 import io.akkord.core.catalogue.CatalogueState;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
@@ -57,6 +60,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private final GraphIndex index;
     private final IndexLoading loading;
     private final boolean isShared;
+    private final Pools pools;
+    private final ClusterLoad loads;
     private final AbandonedGraphs leftovers;
     private @Nullable Catalogue catalogue;
     private boolean hasStarted;
@@ -68,13 +73,16 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             ActorContext<CatalogueCommand> context,
             Timers timers,
             NodeSettings.Storage storage,
-            RetentionPolicy retention,
+            NodeSettings.Coordinator settings,
+            ClusterLoad loads,
             AbandonedGraphs leftovers,
             GraphIndex index,
             EntityIncarnations lives) {
         super(context, lives, storage, CatalogueEventSchema.INSTANCE);
         this.timers = timers;
-        this.retention = retention;
+        this.retention = settings.retention();
+        this.pools = settings.pools();
+        this.loads = loads;
         this.index = index;
         this.leftovers = leftovers;
         this.loading = new IndexLoading(context, index, storage);
@@ -83,13 +91,15 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     static Behavior<CatalogueCommand> create(
             NodeSettings.Storage storage,
-            RetentionPolicy retention,
+            NodeSettings.Coordinator settings,
+            ClusterLoad loads,
             AbandonedGraphs leftovers,
             GraphIndex index,
             EntityIncarnations lives) {
         return Behaviors.setup(context -> Behaviors.withTimers(scheduler -> {
             Timers timers = new ActorTimers<>(context.getSelf(), scheduler, Run::new);
-            return new GraphCatalogue(context, timers, storage, retention, leftovers, index, lives).behindBacklog();
+            return new GraphCatalogue(context, timers, storage, settings, loads, leftovers, index, lives)
+                    .behindBacklog();
         }));
     }
 
@@ -275,6 +285,21 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         @Override
         public boolean mayLoseCommits() {
             return isShared;
+        }
+
+        @Override
+        public ClusterLoad loads() {
+            return loads;
+        }
+
+        @Override
+        public Pools pools() {
+            return pools;
+        }
+
+        @Override
+        public void onPools(List<PoolUse> use) {
+            Statistics.get(context.getSystem()).allocatorHas(use);
         }
 
         @Override

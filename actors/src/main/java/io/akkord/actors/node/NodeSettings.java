@@ -2,8 +2,8 @@ package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.core.allocation.GraphOrdering;
 import io.akkord.core.allocation.Pools;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.execution.checkpoint.SpaceGauge;

@@ -37,6 +37,11 @@ final class ActorWorkerAccess implements WorkerAccess {
     }
 
     @Override
+    public boolean hasAllocator() {
+        return true;
+    }
+
+    @Override
     public ClusterLoad loads() {
         return environment.workers().loads();
     }

@@ -245,9 +245,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         }
         host.locked(this::departIfItMay);
         ticks++;
-        if (!Addresses.isAlone(getContext().getSystem())) {
-            host.surveyLoad();
-        }
+        host.surveyLoad();
         if (!links.tick(departure == null && taskActors.isEmpty())) {
             timers.cancel(new WorkerMessage.Tick());
         }

@@ -1,7 +1,7 @@
 package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
-import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.execution.handshake.SecretHandshake;

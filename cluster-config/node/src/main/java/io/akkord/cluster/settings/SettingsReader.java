@@ -7,7 +7,7 @@ import io.akkord.api.scratch.Provisions;
 import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
-import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.execution.checkpoint.StoreLocation;

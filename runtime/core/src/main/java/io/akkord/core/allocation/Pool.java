@@ -1,5 +1,6 @@
 package io.akkord.core.allocation;
 
+import io.akkord.core.load.GraphOrdering;
 import java.util.Optional;
 
 /**

@@ -26,6 +26,7 @@ public final class Catalogue {
     private final QuotaAccounting quotas;
     private final CatalogueWriter writer;
     private final GraphWaker waker;
+    private final SlotAllocation slots;
     private final CataloguePruning pruning;
     private final NameExpiry names;
     private GraphRegister register;
@@ -40,6 +41,7 @@ public final class Catalogue {
         this.quotas = new QuotaAccounting(timers);
         this.writer = new CatalogueWriter(state, retention, host, quotas);
         this.waker = new GraphWaker(state.open(), timers, host);
+        this.slots = new SlotAllocation(timers, host, waker);
         this.pruning = new CataloguePruning(host, retention);
         this.names = new NameExpiry(host, retention);
         this.register = new UnindexedRegister(state, writer, timers);
@@ -78,9 +80,11 @@ public final class Catalogue {
             refusal.ifPresentOrElse(enter.replyTo()::tell, () -> enter(enter));
         } else if (command instanceof CatalogueCommand.LeaveGraph leave) {
             leave(leave);
+            slots.release(leave.graph());
         } else if (command instanceof CatalogueCommand.GraphAwake awake) {
             waker.awake(awake.graph());
         } else if (command instanceof CatalogueCommand.GraphAsleep asleep) {
+            slots.unpark(asleep.graph());
             waker.stopped(asleep.graph());
         } else if (command instanceof CatalogueCommand.WakeLater later) {
             waker.passivated(later.graph(), later.wallMillis());
@@ -95,7 +99,7 @@ public final class Catalogue {
         } else if (command instanceof CatalogueCommand.ReportUsage report) {
             quotas.report(state, report, isOpen(report.usage().graph()));
         } else {
-            return false;
+            return slots.handle(command);
         }
         return true;
     }
@@ -156,13 +160,14 @@ public final class Catalogue {
     private void tick() {
         timers.after(TICK, this::tick);
         quotas.eachSecond();
+        slots.eachSecond();
         if (state.isIndexed()
                 && retention.keepsEveryHistory()
                 && state.closed().size() > 2 * CatalogueWriter.CLOSED_KEPT) {
             state.trim(CatalogueWriter.CLOSED_KEPT);
         }
         register.tick(() -> {
-            host.onTick(state.open().size(), quotas.useByOwner());
+            host.onTick(state.open().size(), slots.withSlots(quotas.useByOwner()));
             waker.eachSecond();
             names.eachSecond(timers.wallMillis());
             if (refusal.isEmpty()) {

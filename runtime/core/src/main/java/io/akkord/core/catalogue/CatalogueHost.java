@@ -1,6 +1,9 @@
 package io.akkord.core.catalogue;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.allocation.PoolUse;
+import io.akkord.core.allocation.Pools;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -40,6 +43,18 @@ public interface CatalogueHost {
     default boolean mayLoseCommits() {
         return false;
     }
+
+    /** Returns the workers whose slots the allocator hands out. */
+    default ClusterLoad loads() {
+        return new ClusterLoad();
+    }
+
+    default Pools pools() {
+        return Pools.NONE;
+    }
+
+    /** Called once a second with the use of each pool. */
+    default void onPools(List<PoolUse> use) {}
 
     /** Called once a second with the numbers for monitoring. */
     default void onTick(int openGraphs, Map<String, Accounts.Use> useByOwner) {}

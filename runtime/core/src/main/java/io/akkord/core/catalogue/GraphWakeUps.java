@@ -3,11 +3,13 @@ package io.akkord.core.catalogue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides which open graphs to wake. A graph is woken until it answers and then every few seconds, but a passivated one only when it
@@ -94,18 +96,25 @@ final class GraphWakeUps {
     }
 
     /** The next graphs to look up in the index; none until {@link #lookedUp} was told of the last ones. */
-    List<String> toLookUp() {
+    List<String> toLookUp(Predicate<String> isSkipped) {
         if (isLookingUp || unchecked.isEmpty()) {
             return List.of();
         }
-        List<String> next = unchecked.stream().limit(MOST_LOOKED_UP_AT_ONCE).toList();
-        next.forEach(unchecked::remove);
+        List<String> next = new ArrayList<>();
+        for (Iterator<String> each = unchecked.iterator();
+                each.hasNext() && next.size() < MOST_LOOKED_UP_AT_ONCE;
+                each.remove()) {
+            String graph = each.next();
+            if (!isSkipped.test(graph)) {
+                next.add(graph);
+            }
+        }
         if (unchecked.isEmpty()) {
             // A set keeps its table.
             unchecked = new LinkedHashSet<>();
         }
         checking.addAll(next);
-        isLookingUp = true;
+        isLookingUp = !next.isEmpty();
         return next;
     }
 

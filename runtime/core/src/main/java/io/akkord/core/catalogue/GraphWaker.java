@@ -8,6 +8,7 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.time.Timers;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Carries out what {@link GraphWakeUps} decides: it looks graphs up in the index, sets the alarm and wakes supervisors. */
@@ -17,6 +18,7 @@ final class GraphWaker {
     private final CatalogueHost host;
     private final WakeAlarms alarms;
     private final GraphWakeUps wakeUps = new GraphWakeUps();
+    private Predicate<String> isParked = graph -> false;
 
     /** @param open a live view of the open graphs */
     GraphWaker(Set<String> open, Timers timers, CatalogueHost host) {
@@ -31,7 +33,20 @@ final class GraphWaker {
         lookUp();
     }
 
+    /** A queued graph is passivated as if it were overdue, so it is woken unless the allocator is known to keep its place. */
+    void leaveAlone(Predicate<String> isKeptByAllocator) {
+        isParked = isKeptByAllocator;
+    }
+
+    void wakeNow(String graph) {
+        stopped(graph);
+        wake(graph);
+    }
+
     void awake(String graph) {
+        if (isParked.test(graph)) {
+            return;
+        }
         cancelAlarm(graph);
         wakeUps.awake(graph);
     }
@@ -43,6 +58,9 @@ final class GraphWaker {
 
     /** An overdue graph is left to the next tick, because it might give the same answer again at once. */
     void passivated(String graph, long wakeMillis) {
+        if (isParked.test(graph)) {
+            return;
+        }
         cancelAlarm(graph);
         wakeUps.later(graph, wakeMillis);
         if (wakeMillis > timers.wallMillis()) {
@@ -66,7 +84,7 @@ final class GraphWaker {
     }
 
     private void lookUp() {
-        List<String> graphs = wakeUps.toLookUp();
+        List<String> graphs = wakeUps.toLookUp(isParked);
         if (!graphs.isEmpty()) {
             host.lookUp(graphs.stream().map(GraphId::new).toList(), entries -> lookedUp(graphs, entries));
         }
@@ -75,7 +93,7 @@ final class GraphWaker {
     private void lookedUp(List<String> graphs, List<RestingGraph> entries) {
         graphs.forEach(this::cancelAlarm);
         wakeUps.lookedUp(entries.stream()
-                .filter(entry -> !entry.status().state().isFinal() && !mayBeAhead(entry))
+                .filter(entry -> !entry.status().state().isFinal() && !mayBeAhead(entry) && entry.wakeMillis() >= 0)
                 .collect(Collectors.toMap(entry -> entry.status().id().value(), RestingGraph::wakeMillis)));
         graphs.forEach(this::setAlarm);
         wakeUps.takeQueued().forEach(this::wake);

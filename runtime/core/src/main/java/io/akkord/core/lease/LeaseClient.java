@@ -3,7 +3,7 @@ package io.akkord.core.lease;
 import io.akkord.core.liveness.AdaptiveTimeout;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadReport;
 import io.akkord.core.message.DurationText;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
@@ -60,7 +60,7 @@ public final class LeaseClient {
         long lastRegistration;
         long heardAt;
         boolean isAnswerMissing;
-        Load toldLoad = Load.NONE;
+        LoadReport toldLoad = LoadReport.NONE;
         int loadRepetitions;
 
         Coordinator(String address, long uid, Recipient<DirectoryCommand> directory) {
@@ -220,10 +220,10 @@ public final class LeaseClient {
     }
 
     private void reportLoad(Coordinator to, boolean repeats) {
-        Load load = holder.load().unknownTo(to.registration);
+        LoadReport load = holder.load().reportTo(to.registration);
         if (to.registration != 0 && (repeats || !load.equals(to.toldLoad))) {
             to.toldLoad = load;
-            to.loadRepetitions = load.equals(Load.NONE) ? to.loadRepetitions - 1 : LOAD_REPETITIONS;
+            to.loadRepetitions = load.equals(LoadReport.NONE) ? to.loadRepetitions - 1 : LOAD_REPETITIONS;
             port.sendHeartbeat(to.directory, new DirectoryCommand.Occupied(workerId, to.registration, load), false);
         }
     }

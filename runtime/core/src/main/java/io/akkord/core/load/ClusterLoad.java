@@ -25,6 +25,23 @@ public final class ClusterLoad {
     private volatile long version;
     private final RunTimes runTimes = new RunTimes();
 
+    private final Contention contention = new Contention();
+    private volatile Runnable onCapacity = () -> {};
+
+    public Contention contention() {
+        return contention;
+    }
+
+    /** Returns the workers that may be given tasks. */
+    public synchronized List<WorkerLoad> available() {
+        return workers.values().stream().filter(worker -> worker.takesTasks).toList();
+    }
+
+    /** Replaces the listener that is called, on any thread, when the available workers, their blocked slots or their orderings change. */
+    public void onCapacityChange(Runnable listener) {
+        onCapacity = listener;
+    }
+
     public RunTimes runTimes() {
         return runTimes;
     }
@@ -53,17 +70,22 @@ public final class ClusterLoad {
                     (id, worker) -> worker.takesTasks = !roster.leaving().contains(id));
             return present.values();
         });
+        onCapacity.run();
     }
 
     /** Takes a worker's report of the load that does not come from this coordinator's graphs. */
-    public void reported(String workerId, long registration, Load load) {
+    public void reported(String workerId, long registration, LoadReport report) {
         WorkerLoad worker = workers.get(workerId);
-        if (worker != null && worker.info().registration() == registration && !worker.reported.equals(load)) {
+        if (worker != null && worker.info().registration() == registration && !worker.reported.equals(report)) {
+            LoadReport before = worker.reported;
             change(() -> {
-                worker.replace(worker.reported, load);
-                worker.reported = load;
+                worker.replace(before.load(), report.load());
+                worker.reported = report;
                 return List.of(worker);
             });
+            if (before.blockedSlots() != report.blockedSlots() || before.ordering() != report.ordering()) {
+                onCapacity.run();
+            }
         }
     }
 

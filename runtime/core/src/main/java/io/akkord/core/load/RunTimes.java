@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The run times that operations have shown in the graphs of one coordinator. Any thread may use it. */
 public final class RunTimes {
     private static final int MOST_OPERATIONS = 4096;
-    private static final int RELIABLE_SAMPLES = 8;
+    public static final int RELIABLE_SAMPLES = 8;
 
     /** @param peakMicros the longest time, which fades with each shorter one */
     public record Estimate(long meanMicros, long peakMicros, int samples) {

@@ -8,7 +8,7 @@ public final class WorkerLoad {
     private volatile Load total = Load.NONE;
 
     /** The part of the load that only the worker knows. */
-    Load reported = Load.NONE;
+    volatile LoadReport reported = LoadReport.NONE;
 
     /** Whether the worker is registered and is not about to leave. */
     boolean takesTasks;
@@ -19,6 +19,10 @@ public final class WorkerLoad {
 
     public WorkerInfo info() {
         return info;
+    }
+
+    public LoadReport report() {
+        return reported;
     }
 
     public Load total() {

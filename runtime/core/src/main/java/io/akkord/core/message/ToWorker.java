@@ -194,7 +194,7 @@ public sealed interface ToWorker
     record Unwanted(int task) implements ToWorker {}
 
     /**
-     * Asks for stalled tasks, because another worker has a free slot. The answer is {@link ToSupervisor.Yielded}.
+     * Asks for tasks that have not begun, because another worker has a free slot or they have to wait for their turn. The answer is {@link ToSupervisor.Yielded}.
      *
      * @param withWaiting whether the tasks that wait for inputs are wanted too, because they would stall next
      */

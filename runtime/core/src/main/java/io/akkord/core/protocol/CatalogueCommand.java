@@ -1,6 +1,7 @@
 package io.akkord.core.protocol;
 
 import io.akkord.core.access.Quota;
+import io.akkord.core.allocation.SlotClaim;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.quota.Usage;
 
@@ -41,6 +42,15 @@ public sealed interface CatalogueCommand {
 
     /** From the supervisor of such a graph, each second and when its slots change. Answers, when it is news: {@link CatalogueReply.Granted}. */
     record ReportUsage(Usage usage, Recipient<CatalogueReply> replyTo) implements CatalogueCommand {}
+
+    /** From a supervisor that uses or needs slots, each second and after changes. Answers, if any: {@link CatalogueReply.Allocated}. */
+    record ClaimSlots(SlotClaim claim, Recipient<CatalogueReply> replyTo) implements CatalogueCommand {}
+
+    /** From a supervisor that has passivated its queued graph. It is woken for its turn, or at this wall time if that is earlier. */
+    record QueueGraph(SlotClaim claim, long wallMillis) implements CatalogueCommand {}
+
+    /** From a supervisor that has claimed slots, when its run has ended. */
+    record ReleaseSlots(String graph) implements CatalogueCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends CatalogueCommand {}

@@ -1,5 +1,6 @@
 package io.akkord.core.protocol;
 
+import io.akkord.core.allocation.Allocation;
 import io.akkord.core.quota.Share;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,8 @@ public sealed interface CatalogueReply {
     record Admission(Optional<String> refusal) implements CatalogueReply {}
 
     record Granted(Share share) implements CatalogueReply {}
+
+    record Allocated(Allocation allocation) implements CatalogueReply {}
 
     /** Ids of the open graphs, and of the last that were closed. */
     record Listing(List<String> open, List<String> closed) implements CatalogueReply {}

@@ -3,7 +3,7 @@ package io.akkord.core.protocol;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadReport;
 import java.util.List;
 
 /** What the worker directory of a coordinator understands. */
@@ -35,7 +35,7 @@ public sealed interface DirectoryCommand {
     record Stuck(String workerId, long registration, List<StuckBody> bodies) implements DirectoryCommand {}
 
     /** From a worker, after a change and with its heartbeats: the load that does not come from this coordinator's graphs. */
-    record Occupied(String workerId, long registration, Load load) implements DirectoryCommand {}
+    record Occupied(String workerId, long registration, LoadReport load) implements DirectoryCommand {}
 
     /**
      * From a gateway: a worker is to leave, named by its node's address or its id. Answer: {@link ClientReply.NodeLeaves} for

@@ -11,6 +11,7 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.Divergences;
@@ -20,7 +21,7 @@ import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
-import io.akkord.core.supervisor.dispatch.SlotShare;
+import io.akkord.core.supervisor.dispatch.GrantedSlots;
 import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -476,6 +477,11 @@ public final class GraphScheduler {
     /** Holds the graph to a part of its owner's slots. */
     public SlotShare share() {
         return dispatcher.share();
+    }
+
+    /** Takes the grants of the allocator. */
+    public GrantedSlots slots() {
+        return dispatcher.slots();
     }
 
     /** Shares the graph's load with other graphs, and moves its stalled tasks. */

@@ -49,7 +49,7 @@ final class ReturnedTasks {
             TaskRow row = local == null ? null : local.row;
             if (row != null) {
                 row.isStalled = false;
-                if (row.mayBeYielded()) {
+                if (row.mayBeYielded() || (row.state == TaskRow.State.WAITING && !row.hasBegun())) {
                     rows.add(row);
                 }
             }

@@ -3,6 +3,7 @@ package io.akkord.simulation.check;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.waits.Passivation;
 
 /** Checks that a passivated graph is woken in time. */
 public final class WakeRules {
@@ -15,7 +16,10 @@ public final class WakeRules {
 
     public void accept(GraphEvent event) {
         isPassivated = event instanceof GraphEvent.GraphPassivated;
-        dueMillis = event instanceof GraphEvent.GraphPassivated passivated ? passivated.untilMillis() : Long.MAX_VALUE;
+        dueMillis =
+                event instanceof GraphEvent.GraphPassivated passivated && passivated.untilMillis() != Passivation.QUEUED
+                        ? passivated.untilMillis()
+                        : Long.MAX_VALUE;
     }
 
     public boolean isPassivated() {

@@ -2,11 +2,13 @@ package io.akkord.simulation.cluster;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueHost;
 import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -27,10 +29,12 @@ import java.util.function.IntConsumer;
 final class SimCatalogue implements CatalogueHost {
     private final SimCluster cluster;
     private final Timers timers;
+    private final ClusterLoad loads;
     private final CatalogueState state = new CatalogueState();
     private final Catalogue catalogue;
 
-    SimCatalogue(SimCluster cluster, Timers timers) {
+    SimCatalogue(SimCluster cluster, Timers timers, ClusterLoad loads) {
+        this.loads = loads;
         this.cluster = cluster;
         this.timers = timers;
         cluster.catalogueEvents().forEach(state::apply);
@@ -117,5 +121,15 @@ final class SimCatalogue implements CatalogueHost {
                 + cluster.worlds().stream()
                         .mapToInt(world -> world.journal().expireName(beforeMillis))
                         .sum());
+    }
+
+    @Override
+    public ClusterLoad loads() {
+        return loads;
+    }
+
+    @Override
+    public Pools pools() {
+        return cluster.pools();
     }
 }

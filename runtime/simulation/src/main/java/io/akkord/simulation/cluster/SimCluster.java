@@ -2,6 +2,8 @@ package io.akkord.simulation.cluster;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.core.access.Users;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.simulation.check.Fingerprint;
 import io.akkord.simulation.check.Tasks;
@@ -48,6 +50,8 @@ public final class SimCluster {
     private final Set<Class<?>> messages = new HashSet<>();
     private ClusterObserver observer = ClusterObserver.NONE;
     private int resultKeys;
+    private Pools pools = Pools.NONE;
+    private Users users = Users.NOBODY;
 
     public SimCluster(Plan plan, SimRandom dice, World.Options options) {
         this.plan = plan;
@@ -142,6 +146,24 @@ public final class SimCluster {
     /** Returns the cluster's version at present. */
     int version() {
         return plan.versionAt(time.now());
+    }
+
+    /** Sets the pools and quotas of the coordinators that start from now on. */
+    public void configure(Pools configured, Users listed) {
+        pools = configured;
+        users = listed;
+    }
+
+    Pools pools() {
+        return pools;
+    }
+
+    Users users() {
+        return users;
+    }
+
+    public void killCoordinator(int number) {
+        Optional.ofNullable(coordinators.get(number)).ifPresent(SimCoordinator::die);
     }
 
     public void observeBy(ClusterObserver value) {

@@ -49,7 +49,7 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
         this.address = number == 0 ? "coordinator" : "coordinator-" + number;
         this.uid = number * UID_STRIDE + 1 + cluster.time().now();
         this.awake = new AwakeTime(3 * LOOK, cluster.time().now());
-        this.settings = cluster.plan().supervisorSettings(address);
+        this.settings = cluster.plan().supervisorSettings(address, cluster.users(), cluster.pools());
         this.registry = new WorkerRegistry(
                 new WorkerRegistry.Settings(address, uid, Duration.ofNanos(LEASE), uid),
                 new SimTimers(
@@ -62,7 +62,7 @@ public final class SimCoordinator extends SimProcess implements WorkerRegistry.P
         this.roster = registry.roster();
         this.catalogue = number > 0
                 ? null
-                : new SimCatalogue(cluster, new SimTimers(cluster.time(), this, this::awakeTime, isLively));
+                : new SimCatalogue(cluster, new SimTimers(cluster.time(), this, this::awakeTime, isLively), loads);
     }
 
     void start() {

@@ -51,6 +51,11 @@ final class SimWorkerAccess implements WorkerAccess {
     }
 
     @Override
+    public boolean hasAllocator() {
+        return true;
+    }
+
+    @Override
     public ClusterLoad loads() {
         return home.loads();
     }

@@ -1,6 +1,8 @@
 package io.akkord.simulation.scenario;
 
 import io.akkord.api.GraphOptions;
+import io.akkord.core.access.Users;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -98,7 +100,7 @@ public record Plan(
     }
 
     /** Returns the usual settings, except that a waiting graph is passivated within moments. */
-    public SupervisorSettings supervisorSettings(String node) {
+    public SupervisorSettings supervisorSettings(String node, Users users, Pools pools) {
         SupervisorSettings usual = SupervisorSettings.usual(node, settings);
         if (isSteady()) {
             return usual;

@@ -12,6 +12,7 @@ import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.balance.StalledTasks.Stall;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.decision.TasksByWorker;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
@@ -23,6 +24,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,6 +45,9 @@ public final class Balancer {
     private static final long FIRST_DELAY_NANOS = 10_000_000;
     private static final int MOST_DOUBLINGS = 10;
     private static final int MOST_TASKS = 256;
+
+    /** The short tasks of several grants queue for one slot, so a stall is waited out for this time before its task is recalled. */
+    private static final long RECALL_NANOS = 120_000_000;
 
     private record Request(Offer offer, WorkerSession source, int target, Map<Integer, Stall> tasks, long sentNanos) {}
 
@@ -66,6 +71,10 @@ public final class Balancer {
     private final Map<Integer, Move> moves = new HashMap<>();
 
     private int nextRequest;
+    private boolean isRecalling;
+
+    /** By task of the last recall, the streak that its move continues. */
+    private Map<Integer, Integer> recalledInVain = Map.of();
 
     public Balancer(GraphView state, Recorder recorder, SchedulerSettings settings, Supplier<GraphLoad> graph) {
         this.state = state;
@@ -102,7 +111,7 @@ public final class Balancer {
             if (state.isAttemptAt(task, report.attempts()[i], source.worker)) {
                 Move last = moves.get(task);
                 int inVain = last != null && nowNanos - last.nanos() < IN_VAIN_NANOS ? last.streak() : 0;
-                long due = nowNanos + delayNanos(task, inVain);
+                long due = nowNanos + delayNanos(task, inVain) + (isRecalling ? RECALL_NANOS : 0);
                 stalled.add(new Stall(task, source, requirement(task, report), due, inVain), nowNanos);
                 offers.forgetRefusals();
             }
@@ -112,6 +121,9 @@ public final class Balancer {
     private Requirement requirement(int task, ToSupervisor.Backlog report) {
         TaskOptions options = state.graph().options(task);
         boolean isStep = state.graph().operation(task).isStep();
+        if (options.node().isPresent() && Affinity.of(options).isEmpty()) {
+            return isStep ? StalledTasks.BOUND_STEP : StalledTasks.BOUND;
+        }
         return new Requirement(Footprint.of(isStep, options), options.role(), isStep ? report.stepThreads() : 0);
     }
 
@@ -133,8 +145,28 @@ public final class Balancer {
         return stalled.hasNewlyDue(nowNanos) || offers.hasOldRefusals(nowNanos) || !requests.isEmpty();
     }
 
+    /** Whether a task waits on a worker for a slot. */
+    public boolean hasStalledTasks() {
+        return stalled.anyNeedsSlot();
+    }
+
+    /** Asks for the given tasks and for the stalled ones, so that they wait for their turn at the allocator. */
+    public void recall(TasksByWorker tasks, IntPredicate mayBeRecalled, long nowNanos) {
+        stalled.advance(nowNanos);
+        Map<Integer, Integer> inVain = new HashMap<>();
+        stalled.takeDue(mayBeRecalled).forEach(stall -> {
+            tasks.add(stall.source().worker, stall.task());
+            inVain.put(stall.task(), stall.movesInVain() + 1);
+        });
+        recalledInVain = inVain.isEmpty() ? recalledInVain : inVain;
+        tasks.drain(
+                recorder::isAdopted,
+                (worker, some) -> recorder.send(worker, new ToWorker.Yield(nextRequest++, some, false)));
+    }
+
     /** Ends a decision by answering the offers and publishing the graph's load. */
-    public void advance(long nowNanos, boolean wantsMoves) {
+    public void advance(long nowNanos, boolean wantsMoves, boolean recalls) {
+        isRecalling = recalls;
         boolean mayMove = wantsMoves && recorder.supports(ClusterFeature.LOAD_REPORTS);
         stalled.advance(nowNanos);
         expire(nowNanos);
@@ -252,7 +284,7 @@ public final class Balancer {
                                 state.tasks().attempt(task),
                                 target,
                                 nowNanos,
-                                asked == null ? 0 : asked.movesInVain() + 1));
+                                asked != null ? asked.movesInVain() + 1 : recalledInVain.getOrDefault(task, 0)));
             }
             if (target != ANYWHERE) {
                 Affinity.of(state.graph().options(task))

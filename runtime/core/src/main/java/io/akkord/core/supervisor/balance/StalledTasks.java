@@ -1,19 +1,27 @@
 package io.akkord.core.supervisor.balance;
 
+import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Requirement;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /** The attempts that workers have reported as stalled. Each may move once it has waited as long as the move would take. */
 final class StalledTasks {
     record Stall(int task, WorkerSession source, Requirement requirement, long dueNanos, int movesInVain) {}
+
+    /** These stand for tasks that are bound to their nodes, and so ask for no other slot. */
+    static final Requirement BOUND = new Requirement(Footprint.SLOT, Optional.empty(), -1);
+
+    static final Requirement BOUND_STEP = new Requirement(Footprint.STEP, Optional.empty(), -1);
 
     private static final Comparator<Stall> BY_TIME =
             Comparator.comparingLong(Stall::dueNanos).thenComparingInt(Stall::task);
@@ -68,6 +76,23 @@ final class StalledTasks {
         }
         Map<Requirement, Integer> counts = new LinkedHashMap<>();
         due.forEach((requirement, stalls) -> counts.put(requirement, stalls.size()));
+        counts.remove(BOUND);
+        counts.remove(BOUND_STEP);
         return counts;
+    }
+
+    boolean anyNeedsSlot() {
+        return !due.isEmpty()
+                && due.keySet().stream()
+                        .anyMatch(requirement -> !requirement.footprint().step());
+    }
+
+    List<Stall> takeDue(IntPredicate task) {
+        List<Stall> taken = due.values().stream()
+                .flatMap(stalls -> stalls.values().stream())
+                .filter(stall -> task.test(stall.task()))
+                .toList();
+        taken.forEach(this::remove);
+        return taken;
     }
 }

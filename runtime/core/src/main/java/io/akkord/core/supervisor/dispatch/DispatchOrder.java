@@ -6,6 +6,7 @@ import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
@@ -37,6 +38,9 @@ final class DispatchOrder {
 
     /** Dispatchable tasks with an input that is to be dispatched again first. */
     private final IntList blocked = new IntList();
+
+    /** Tasks that have had an attempt, and wait for a grant like new ones. */
+    private final BitSet deferred = new BitSet();
 
     private int[] neverDispatched = {};
     private int[] roots = {};
@@ -172,9 +176,28 @@ final class DispatchOrder {
         }
     }
 
-    /** Whether a task was never dispatched and may be. */
+    /** Puts a task that has to be dispatched again into the order. */
+    void defer(int task) {
+        deferred.set(task);
+        offer(task);
+    }
+
+    /** Returns whether the task was deferred until now. */
+    boolean undefer(int task) {
+        boolean was = deferred.get(task);
+        deferred.clear(task);
+        return was;
+    }
+
+    /** Returns an upper bound of the number of ready tasks. */
+    int readyBound() {
+        return roots.length - nextRoot + lateRoots.size() + ready.size();
+    }
+
+    /** Whether a task was never dispatched, or is deferred, and may be dispatched. */
     boolean isNew(int task) {
-        return tasks.attempt(task) == 0 && !tasks.isFinal(task);
+        return (tasks.attempt(task) == 0 || (deferred.get(task) && tasks.has(task, TaskTable.QUEUED)))
+                && !tasks.isFinal(task);
     }
 
     /** Distinct inputs of a task that were never dispatched. */

@@ -4,6 +4,7 @@ import io.akkord.core.collection.IntHeap;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.decision.ExchangeSources;
+import io.akkord.core.supervisor.decision.Gate;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.event.StateWatcher;
@@ -18,7 +19,8 @@ final class DispatchPolicy implements StateWatcher {
 
     private final GraphView state;
     private final Gate gate;
-    private final Balancer balancer;
+    final Balancer balancer;
+    final HeldSlots held;
     final ExpectedCosts costs;
     final WorkLedger ledger;
     final MemoryPressure pressure;
@@ -46,6 +48,7 @@ final class DispatchPolicy implements StateWatcher {
         this.state = state;
         this.costs = new ExpectedCosts(state, settings);
         this.ledger = new WorkLedger(state, costs);
+        this.held = new HeldSlots(state, ledger, settings.window());
         this.pressure = new MemoryPressure(state, costs, settings);
         this.exchanges = new ExchangeSources(state);
         this.drift = new CostDrift(state, costs);
@@ -68,6 +71,7 @@ final class DispatchPolicy implements StateWatcher {
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
             if (state.tasks().has(task, TaskTable.DISPATCHED)) {
                 ledger.dispatched(task, state.tasks().worker(task));
+                held.touch(state.tasks().worker(task));
                 pressure.dispatched(task);
                 if (state.copies().workerOf(task) != TaskTable.NO_WORKER) {
                     ledger.copied(task, state.copies().workerOf(task));
@@ -110,6 +114,12 @@ final class DispatchPolicy implements StateWatcher {
         return changed;
     }
 
+    /** The tasks of a worker have changed. */
+    void touch(int worker) {
+        candidates.touch(worker);
+        held.touch(worker);
+    }
+
     private void reorder() {
         order.reorder();
         byWorker.reorder();
@@ -149,7 +159,7 @@ final class DispatchPolicy implements StateWatcher {
         exchanges.moved(task);
         ledger.dispatched(task, worker);
         pressure.dispatched(task);
-        candidates.touch(worker);
+        touch(worker);
         if (state.tasks().attempt(task) == 1) {
             order.dispatched(task);
         }
@@ -159,7 +169,7 @@ final class DispatchPolicy implements StateWatcher {
     public void copied(int task, int worker) {
         ledger.copied(task, worker);
         pressure.copied(task);
-        candidates.touch(worker);
+        touch(worker);
     }
 
     @Override
@@ -169,7 +179,7 @@ final class DispatchPolicy implements StateWatcher {
         pressure.ended(task);
         gate.attemptEnded(task, worker);
         balancer.attemptEnded(task, worker);
-        candidates.touch(worker);
+        touch(worker);
         someUnqueued |= state.tasks().has(task, TaskTable.FIRM);
     }
 
@@ -178,7 +188,7 @@ final class DispatchPolicy implements StateWatcher {
         if (state.tasks().has(task, TaskTable.DISPATCHED)) {
             int worker = state.tasks().worker(task);
             ledger.becameReady(task, worker);
-            candidates.touch(worker);
+            touch(worker);
         } else {
             order.becameReady(task);
             gate.ready(task);
@@ -199,6 +209,7 @@ final class DispatchPolicy implements StateWatcher {
 
     @Override
     public void queued(int task) {
+        order.undefer(task);
         exchanges.moved(task);
         queued.add(task);
     }
@@ -211,6 +222,9 @@ final class DispatchPolicy implements StateWatcher {
     @Override
     public void revived(int task) {
         gate.revived(task);
+        if (order.undefer(task)) {
+            queued.add(task);
+        }
         if (order.neverDispatched(task) == 0) {
             order.putBack(new int[] {task});
         }

@@ -1,8 +1,12 @@
 package io.akkord.core.supervisor.dispatch;
 
+import io.akkord.core.allocation.SlotGrant;
 import io.akkord.core.placement.Placement;
 import io.akkord.core.placement.Placements;
+import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.balance.Balancer;
+import io.akkord.core.supervisor.decision.AllGates;
+import io.akkord.core.supervisor.decision.Gate;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.ResultSources;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -45,6 +49,7 @@ public final class Dispatcher {
     private final Gate gate;
     private final RemainingWork remaining;
     private final Placement.Choice choice = new Placement.Choice();
+    private final GrantedSlots slots;
     private final SlotShare share = new SlotShare();
     private @Nullable DispatchPolicy policy;
     private @Nullable Placement placement;
@@ -67,6 +72,7 @@ public final class Dispatcher {
         this.stealing = stealing;
         this.balancer = new Balancer(state, recorder, settings, () -> policy().candidates);
         this.state = state;
+        this.slots = new GrantedSlots(state, sessions);
         this.settings = settings;
         this.sessions = sessions;
         this.reports = reports;
@@ -104,21 +110,68 @@ public final class Dispatcher {
         if (share.isLimited()) {
             share.begin(plan.ledger.ready());
         }
+        slots.dispatching();
         if (plan.candidates.count() == 0) {
+            if (slots.areNeeded()) {
+                slots.claim(List.of(), nowNanos);
+            }
             return;
         }
         dispatchQueued(plan);
         dispatchSteps(plan);
-        dispatchWaiting(plan);
-        fill(plan, Credit.IDLE);
-        fill(plan, Credit.ROOM);
-        dispatchWaiting(plan);
+        if (slots.areNeeded()) {
+            spendGrants(plan);
+        } else {
+            fill(plan);
+        }
         batch.close();
         stealing.settle(plan);
         remaining.tell(plan.ranks);
-        if (rule().followsLoad()) {
+        if (slots.areNeeded()) {
+            balancer.recall(plan.held.takeOverdue(nowNanos), this::mayBeRecalled, nowNanos);
+        } else if (rule().followsLoad()) {
             stealing.ask(plan.candidates);
         }
+    }
+
+    private void spendGrants(DispatchPolicy plan) {
+        sortOut(plan);
+        List<SlotGrant> unused = slots.spend(() -> fill(plan), now);
+        sortOut(plan);
+        slots.claim(unused, now);
+    }
+
+    /** Puts ready tasks where they wait, until the next one needs nothing but a slot on any worker. */
+    private void sortOut(DispatchPolicy plan) {
+        for (int task = plan.order.peek(true);
+                task != DispatchOrder.NONE && !isPlain(plan, task);
+                task = plan.order.peek(true)) {
+            plan.order.take(task);
+            place(plan, task);
+        }
+    }
+
+    private boolean isPlain(DispatchPolicy plan, int task) {
+        return plan.candidates.setOf(task) == AllowedWorkers.ALL && !gate.guards(task) && mayGo(task);
+    }
+
+    /** A result that is computed again needs no grant, because the tasks that wait for it may hold all slots. */
+    private boolean needsGrant(int task) {
+        return !state.tasks().isFinal(task)
+                && !policy().ledger.isStep(task)
+                && !links.concerns(task)
+                && !balancer.failing().concerns(task);
+    }
+
+    /** A body that has made calls would have to be replayed, so it leaves its worker only for a free slot. */
+    private boolean mayBeRecalled(int task) {
+        return needsGrant(task)
+                && (state.calls().isEmpty()
+                        || state.calls().computedBy(task).findAny().isEmpty());
+    }
+
+    public GrantedSlots slots() {
+        return slots;
     }
 
     /** Stands for {@link #dispatch} while the graph is paused: it claims no further slots, and no task waits in vain for a worker. */
@@ -134,7 +187,7 @@ public final class Dispatcher {
     /** Ends a decision. Tasks move only if the graph's strategy leaves their places open. */
     public void balance(long nowNanos, boolean isDispatching) {
         if (policy != null && !state.isEnded()) {
-            balancer.advance(nowNanos, isDispatching && rule().followsLoad());
+            balancer.advance(nowNanos, isDispatching && rule().followsLoad(), slots.areNeeded());
         }
     }
 
@@ -142,7 +195,9 @@ public final class Dispatcher {
     public boolean mayUseFreeSlot(long nowNanos) {
         return policy != null
                 && (balancer.isDue(nowNanos)
-                        || (balancer.neighbours().isOutdated() && policy.candidates.dependsOnNeighbours()));
+                        || (!slots.areNeeded()
+                                && balancer.neighbours().isOutdated()
+                                && policy.candidates.dependsOnNeighbours()));
     }
 
     public SlotShare share() {
@@ -160,12 +215,12 @@ public final class Dispatcher {
     public void setWaiting(int task, int worker, boolean waits) {
         DispatchPolicy plan = policy();
         plan.ledger.setLent(task, worker, waits);
-        plan.candidates.touch(worker);
+        plan.touch(worker);
     }
 
     /** Gives a task that is under way to another worker too, if the graph's share of slots has room. */
     void copy(int task, int worker, long score, long runnerUp) {
-        if (!share.hasRoom()) {
+        if (!share.hasRoom() || slots.areNeeded()) {
             return;
         }
         share.take();
@@ -186,7 +241,7 @@ public final class Dispatcher {
 
     /** Why some task waits although there are workers, if one does. */
     public Optional<String> waitsFor() {
-        return share.waitsFor().or(gate::waitsFor);
+        return share.waitsFor().or(slots::waitsFor).or(gate::waitsFor);
     }
 
     /** Whether every task that is with a worker is known to wait there, as the body of a workflow does for its step. */
@@ -205,6 +260,7 @@ public final class Dispatcher {
                     Placements.of(state.options().sharding(), state.options().seed());
             policy = new DispatchPolicy(state, settings, gate, balancer);
             policy.candidates.beside(balancer.neighbours(), placement.followsLoad());
+            slots.attach(policy);
             state.watch(policy);
         }
         return policy;
@@ -219,7 +275,9 @@ public final class Dispatcher {
             if (!state.tasks().has(task, TaskTable.QUEUED)) {
                 continue;
             }
-            if (!paused.test(task)
+            if (slots.areNeeded() && mayBeDeferred(task) && balancer.destination(task) == Balancer.ANYWHERE) {
+                plan.order.defer(task);
+            } else if (!paused.test(task)
                     && !reports.holds(task)
                     && mayGo(task)
                     && gate.lets(task)
@@ -232,6 +290,24 @@ public final class Dispatcher {
         for (int i = 0; i < count; i++) {
             plan.queued.add(waiting[i]);
         }
+    }
+
+    private boolean mayBeDeferred(int task) {
+        return !paused.test(task) && !reports.holds(task) && needsGrant(task);
+    }
+
+    /** Returns a deferred task to the queue if something has happened to it meanwhile. */
+    private boolean requeues(DispatchPolicy plan, int task) {
+        if (state.tasks().attempt(task) == 0 || mayBeDeferred(task)) {
+            return false;
+        }
+        plan.order.undefer(task);
+        plan.queued.add(task);
+        return true;
+    }
+
+    private byte reasonInOrder(int task) {
+        return state.tasks().attempt(task) == 0 ? GraphEvent.TasksDispatched.REASON_FIRST : reason(task);
     }
 
     private byte reason(int task) {
@@ -319,12 +395,19 @@ public final class Dispatcher {
     private void dispatchSteps(DispatchPolicy plan, int set) {
         for (int step = plan.steps.peek(set, true); step != DispatchOrder.NONE; step = plan.steps.peek(set, true)) {
             int best = plan.candidates.withFewestSteps(set);
-            if (best >= 0 && (!plan.candidates.takesStep(best) || share.holdsBack())) {
+            if (best >= 0 && (!plan.candidates.takesStep(best) || share.holdsBack() || !slots.takeForStep())) {
                 return;
             }
             plan.steps.take(set, step);
             place(plan, step);
         }
+    }
+
+    private void fill(DispatchPolicy plan) {
+        dispatchWaiting(plan);
+        fill(plan, Credit.IDLE);
+        fill(plan, Credit.ROOM);
+        dispatchWaiting(plan);
     }
 
     private void fill(DispatchPolicy plan, Credit credit) {
@@ -334,7 +417,12 @@ public final class Dispatcher {
         }
         while (plan.candidates.anyCredit()) {
             int task = plan.order.peek(onlyReady(credit));
-            if (task == DispatchOrder.NONE || share.holdsBack()) {
+            if (task != DispatchOrder.NONE && !slots.covers(task, credit)) {
+                task = plan.order.peek(true);
+            }
+            if (task == DispatchOrder.NONE
+                    || share.holdsBack()
+                    || (!slots.covers(task, credit) && isPlain(plan, task))) {
                 return;
             }
             plan.order.take(task);
@@ -345,7 +433,7 @@ public final class Dispatcher {
     private void fillFromSet(DispatchPolicy plan, int set, Credit credit) {
         while (plan.candidates.hasCreditIn(set)) {
             int task = plan.bySet.peek(set, onlyReady(credit));
-            if (task == DispatchOrder.NONE || share.holdsBack()) {
+            if (task == DispatchOrder.NONE || !slots.covers(task, credit) || share.holdsBack()) {
                 return;
             }
             plan.bySet.take(set, task);
@@ -357,14 +445,17 @@ public final class Dispatcher {
     private void place(DispatchPolicy plan, int task) {
         if (!mayGo(task)) {
             plan.order.block(task);
-        } else if (gate.lets(task)) {
+        } else if (!requeues(plan, task) && gate.lets(task)) {
             choose(plan, task);
         }
     }
 
     private void choose(DispatchPolicy plan, int task) {
-        if (plan.ledger.isStep(task) ? chooseForStep(plan, task) : rule().place(task, plan.candidates, choice)) {
-            add(plan, task, GraphEvent.TasksDispatched.REASON_FIRST);
+        choice.candidate = -1;
+        if (plan.ledger.isStep(task)
+                ? chooseForStep(plan, task)
+                : slots.covers(task, plan.candidates.credit()) && rule().place(task, plan.candidates, choice)) {
+            add(plan, task, reasonInOrder(task));
         } else if (choice.candidate >= 0) {
             plan.byWorker.put(choice.candidate, task);
             plan.candidates.wake(choice.candidate);
@@ -404,7 +495,7 @@ public final class Dispatcher {
         plan.candidates.look(credit);
         while (plan.candidates.hasCredit(candidate)) {
             int task = plan.byWorker.peek(candidate, onlyReady(credit));
-            if (task == DispatchOrder.NONE) {
+            if (task == DispatchOrder.NONE || !slots.covers(task, credit)) {
                 return;
             }
             if (share.holdsBack()) {
@@ -414,9 +505,9 @@ public final class Dispatcher {
             plan.byWorker.take(candidate, task);
             if (!mayGo(task)) {
                 plan.order.block(task);
-            } else {
+            } else if (!requeues(plan, task)) {
                 rule().score(task, candidate, plan.candidates, choice);
-                add(plan, task, GraphEvent.TasksDispatched.REASON_FIRST);
+                add(plan, task, reasonInOrder(task));
             }
         }
     }
@@ -431,6 +522,7 @@ public final class Dispatcher {
 
     private void add(DispatchPolicy plan, int task, byte reason) {
         int worker = plan.candidates.worker(choice.candidate);
+        slots.take(task, choice.candidate, plan.candidates.credit(), now);
         share.take();
         batch.add(task, worker, plan.ranks.rank(task), reason, choice);
     }

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.internal.Affinity;
+import io.akkord.core.allocation.SlotShape;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.MinTree;
 import io.akkord.core.liveness.WorkerInfo;
@@ -14,6 +15,7 @@ import io.akkord.core.supervisor.state.GraphView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The adopted workers as candidates of placement, with their load. Made anew when workers come or go; in between, only
@@ -61,6 +63,10 @@ final class LiveCandidates extends TasksToPlace {
     private Neighbours neighbours = new Neighbours();
     private Neighbours.Worker[] others = {};
     private boolean followsLoad;
+    private long[] workerKeys = {};
+
+    /** While this is set, grants are the only credit. */
+    private @Nullable GrantedSlots grants;
 
     LiveCandidates(
             GraphView state,
@@ -81,6 +87,11 @@ final class LiveCandidates extends TasksToPlace {
         followsLoad = strategyFollowsLoad;
     }
 
+    void ration(@Nullable GrantedSlots slotsGranted) {
+        grants = slotsGranted;
+        touchAll();
+    }
+
     /** Takes in who came and who went; whether anybody did. */
     boolean refresh(WorkerSessions sessions) {
         boolean changed = version != sessions.version();
@@ -93,6 +104,7 @@ final class LiveCandidates extends TasksToPlace {
             slots = live.stream().mapToInt(session -> session.info.slots()).toArray();
             keys = new long[workers.length];
             busiest = new MinTree(workers.length);
+            workerKeys = new long[0];
             isTouched = new boolean[workers.length];
             candidates = new int[state.workers().count()];
             Arrays.fill(candidates, -1);
@@ -153,7 +165,7 @@ final class LiveCandidates extends TasksToPlace {
         int candidate = set.members[place];
         boolean isFree = isFree(candidate, set.footprint);
         boolean lacksShare = set.members.length == 1 ? ready(candidate) < slots[candidate] : lacksShare(candidate);
-        boolean hasCredit = lacksShare || (followsLoad && isFree);
+        boolean hasCredit = grants != null ? grants.hasSlot(candidate) : lacksShare || (followsLoad && isFree);
         set.idle.set(place, hasCredit ? keys[candidate] | (isFree ? 0 : TAKEN) : MinTree.OUT);
         set.roomy.set(place, hasRoom(candidate) ? keys[candidate] : MinTree.OUT);
     }
@@ -247,7 +259,9 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     private boolean hasIdleSlot(int candidate) {
-        return lacksShare(candidate) || (followsLoad && isFree(candidate, Footprint.SLOT));
+        return grants != null
+                ? grants.hasSlot(candidate)
+                : lacksShare(candidate) || (followsLoad && isFree(candidate, Footprint.SLOT));
     }
 
     /** Whether it is to be given more. */
@@ -263,6 +277,9 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     private boolean isShort(int candidate, long micros) {
+        if (grants != null) {
+            return grants.hasRoom(candidate);
+        }
         if (followsLoad && others[candidate].isDoubted()) {
             return false;
         }
@@ -274,6 +291,10 @@ final class LiveCandidates extends TasksToPlace {
     /** From now on {@link #hasCredit} and {@link #leastLoaded} are about this kind of credit. */
     void look(Credit kind) {
         credit = kind;
+    }
+
+    Credit credit() {
+        return credit;
     }
 
     /** Whether any candidate has credit. */
@@ -293,6 +314,20 @@ final class LiveCandidates extends TasksToPlace {
 
     int setOfRow(int row) {
         return allowed.setOf(row);
+    }
+
+    int[] members(int set) {
+        return allowed.get(set).members;
+    }
+
+    /** Returns the key by which the allocator knows a candidate. */
+    long key(int candidate) {
+        if (workerKeys.length == 0) {
+            workerKeys = live.stream()
+                    .mapToLong(session -> SlotShape.keyOf(session.info.workerId()))
+                    .toArray();
+        }
+        return workerKeys[candidate];
     }
 
     boolean isEmpty(int set) {

@@ -50,6 +50,12 @@ final class WaitingTasks {
         return byPlace.containsKey(place);
     }
 
+    /** Returns an upper bound of the number of a place's ready tasks. */
+    int readyBound(int place) {
+        Queues waiting = byPlace.get(place);
+        return waiting == null ? 0 : waiting.roots.size() + waiting.ready.size();
+    }
+
     int[] places() {
         return byPlace.keySet().stream().mapToInt(Integer::intValue).toArray();
     }

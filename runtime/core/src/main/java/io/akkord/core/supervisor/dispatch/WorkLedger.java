@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.dispatch;
 
+import io.akkord.core.collection.CostClass;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
 import io.akkord.core.supervisor.state.GraphView;

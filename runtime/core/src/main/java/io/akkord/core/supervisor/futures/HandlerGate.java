@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.futures;
 
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.supervisor.dispatch.Gate;
+import io.akkord.core.supervisor.decision.Gate;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -22,6 +22,11 @@ public interface WorkerAccess {
     /** Returns the load that all graphs put on the workers. */
     ClusterLoad loads();
 
+    /** Whether the catalogue hands out the slots of these workers. */
+    default boolean hasAllocator() {
+        return false;
+    }
+
     /** Has the command sent to the supervisor after each change of the roster, until the supervisor stops. */
     void onChange(GraphCommand command);
 

@@ -259,7 +259,10 @@ public final class Supervisor {
         if (timers.hasSecondPassed()) {
             eachSecond();
         }
-        if (isDecisionPostponed || workers.needsDecision() || scheduler.waits().nextDueMillis() <= graph.wallMillis()) {
+        if (entry.claims().onTick()
+                || isDecisionPostponed
+                || workers.needsDecision()
+                || scheduler.waits().nextDueMillis() <= graph.wallMillis()) {
             graph.requestDecision();
         }
     }
@@ -310,8 +313,16 @@ public final class Supervisor {
         if (entry.isEntered() && requests.isUnusedFor(quiet) && external.isQuietFor(quiet)) {
             scheduler.passivation().propose(quiet.toMillis());
         }
-        entry.usage().beforeDecision();
-        return scheduler.decide(graph.nanos(), graph.wallMillis());
+        entry.beforeDecision();
+        if (entry.claims().mayRest()
+                && entry.isEntered()
+                && !requests.isAwaitedWithin(quiet)
+                && external.isQuietFor(Duration.ZERO)) {
+            scheduler.passivation().proposeInQueue(scheduler.slots());
+        }
+        Decision decision = scheduler.decide(graph.nanos(), graph.wallMillis());
+        entry.claims().afterDecision();
+        return decision;
     }
 
     /** Decides to delete a graph. The result is empty if the graph has not ended, or if nothing may be written now. */

@@ -35,6 +35,7 @@ public final class CatalogueEntry {
     private final Recipient<CatalogueReply> nobody;
     private final GraphContext graph;
     private final UsageMeter usage;
+    private final SlotClaims claims;
     private final List<Recipient<ClientReply>> waiting = new ArrayList<>();
     private boolean entered;
     private boolean woken;
@@ -51,6 +52,7 @@ public final class CatalogueEntry {
         this.nobody = host.nobody();
         this.catalogue = host.catalogue();
         this.self = host.catalogueReplies(reply -> new SupervisorMessage.Action(() -> answered(reply)));
+        this.claims = new SlotClaims(graph, self);
         this.usage = new UsageMeter(
                 id,
                 graph.state(),
@@ -61,6 +63,7 @@ public final class CatalogueEntry {
 
     /** The entry stays if the previous run has not ended the graph. */
     public void takeOver(CatalogueEntry previous) {
+        previous.claims.end();
         if (!previous.scheduler.isEnded()) {
             entered = previous.entered;
             woken = previous.woken;
@@ -72,6 +75,19 @@ public final class CatalogueEntry {
     /** What the catalogue holds against the quota of the graph's owner. */
     public UsageMeter usage() {
         return usage;
+    }
+
+    public SlotClaims claims() {
+        return claims;
+    }
+
+    /** Tells the scheduler which slots the graph may use. */
+    public void beforeDecision() {
+        if (claims.isInUse()) {
+            usage.leaveSlotsToAllocator();
+        }
+        usage.beforeDecision();
+        claims.beforeDecision();
     }
 
     /** Accepts the client's submission once the graph is entered. */
@@ -100,6 +116,8 @@ public final class CatalogueEntry {
         if (reply instanceof CatalogueReply.Unusable unusable) {
             waiting.forEach(client -> client.tell(new ClientReply.Damaged(unusable.message())));
             waiting.clear();
+        } else if (reply instanceof CatalogueReply.Allocated allocated) {
+            claims.answered(allocated.allocation());
         } else if (reply instanceof CatalogueReply.Granted granted) {
             usage.given(granted.share());
             graph.requestDecision();
@@ -129,7 +147,7 @@ public final class CatalogueEntry {
                 // graph has left the catalogue, and its client may not live to have it entered again.
                 catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
             }
-            catalogue.tell(later().orElse(new CatalogueCommand.GraphAsleep(id.value())));
+            catalogue.tell(claims.place().or(this::later).orElse(new CatalogueCommand.GraphAsleep(id.value())));
         }
     }
 
@@ -153,6 +171,7 @@ public final class CatalogueEntry {
      */
     public void eachSecond() {
         usage.eachSecond();
+        claims.eachSecond();
         if (scheduler.isEnded()) {
             leave();
         } else if (!waiting.isEmpty()

@@ -130,6 +130,11 @@ public final class ClientRequests {
         return graph.nanos() - lastUseNanos > time.toNanos();
     }
 
+    /** Whether a client watches the graph or waits for it, and has asked within this time. */
+    public boolean isAwaitedWithin(Duration time) {
+        return (clients.hasWatchers() || clients.hasWaiting()) && !isUnusedFor(time);
+    }
+
     public long nanosSinceQuestion() {
         return graph.nanos() - lastQuestionNanos;
     }

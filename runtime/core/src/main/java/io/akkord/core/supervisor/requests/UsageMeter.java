@@ -5,8 +5,8 @@ import io.akkord.core.access.Quota;
 import io.akkord.core.access.Users;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.quota.Share;
+import io.akkord.core.quota.SlotShare;
 import io.akkord.core.quota.Usage;
-import io.akkord.core.supervisor.dispatch.SlotShare;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.Summaries;
 import java.util.function.Consumer;
@@ -28,6 +28,7 @@ public final class UsageMeter {
 
     private Quota quota = Quota.NONE;
     private Share share = Share.NONE;
+    private boolean sharesSlots = true;
     private long storedBytes;
     private int secondsToNextSum;
     private Usage.@Nullable Slots told;
@@ -46,9 +47,15 @@ public final class UsageMeter {
             owner = Summaries.provenance(state).map(Provenance::owner).orElse("");
             quota = users.quotaOf(owner);
         }
-        if (quota.slots() > 0) {
+        if (sharesSlots && quota.slots() > 0) {
             slots.limit(share.slots());
         }
+    }
+
+    /** Shares of slots are used only until the cluster's version has an allocator. */
+    void leaveSlotsToAllocator() {
+        sharesSlots = false;
+        slots.lift();
     }
 
     public void given(Share next) {
@@ -90,7 +97,9 @@ public final class UsageMeter {
     }
 
     private Usage.Slots slots() {
-        return new Usage.Slots(quota.slots(), share, slots.taken(), slots.wantsMore());
+        return sharesSlots
+                ? new Usage.Slots(quota.slots(), share, slots.taken(), slots.wantsMore())
+                : new Usage.Slots(0, share, 0, false);
     }
 
     private void report() {

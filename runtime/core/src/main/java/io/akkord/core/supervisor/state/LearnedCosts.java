@@ -16,6 +16,11 @@ public final class LearnedCosts {
     /** Run times of all completions in this life; no part of the truth. */
     private long workMicros;
 
+    /** Like {@link #workMicros}, these are not part of a snapshot. */
+    private int[] samples = {};
+
+    private int[] peakMicros = {};
+
     void grow(int operations) {
         int from = runMicros.length;
         runMicros = Arrays.copyOf(runMicros, operations);
@@ -34,6 +39,12 @@ public final class LearnedCosts {
         bytes[operation] = blend(bytes[operation], (int) Math.min(size, Integer.MAX_VALUE));
         overallMicros = blend(overallMicros, micros);
         workMicros += micros;
+        if (operation >= samples.length) {
+            samples = Arrays.copyOf(samples, runMicros.length);
+            peakMicros = Arrays.copyOf(peakMicros, runMicros.length);
+        }
+        samples[operation]++;
+        peakMicros[operation] = Math.max(micros, peakMicros[operation] - peakMicros[operation] / 16);
     }
 
     private static int blend(int before, int sample) {
@@ -56,5 +67,15 @@ public final class LearnedCosts {
     /** Mean over all completions, or -1 before the first. */
     public int overallMicros() {
         return overallMicros;
+    }
+
+    /** Counts the completions of an operation since the state was made. */
+    public int samples(int operation) {
+        return operation < samples.length ? samples[operation] : 0;
+    }
+
+    /** Returns the longest of their run times, which fades with each shorter one. */
+    public int peakMicros(int operation) {
+        return operation < peakMicros.length ? peakMicros[operation] : 0;
     }
 }

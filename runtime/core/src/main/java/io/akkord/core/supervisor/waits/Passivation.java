@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.waits;
 
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.TasksByWorker;
+import io.akkord.core.supervisor.dispatch.GrantedSlots;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
@@ -10,12 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides that a graph which only waits gives up its supervisor and its place at workers: then it costs nothing but its journal. */
 public final class Passivation {
 
     /** A graph goes on so long before it is due, to have found its workers by then. */
     private static final long LEAD_MILLIS = 2_000;
+
+    /** A queued graph is recorded as long overdue, so that it is woken at once by a catalogue that does not know its place. */
+    public static final long QUEUED = 0;
 
     private final GraphView state;
     private final Recorder recorder;
@@ -26,6 +31,9 @@ public final class Passivation {
 
     /** The event behind which the tasks were looked at last. */
     private long lookedAt;
+
+    private long lookedInQueueAt;
+    private @Nullable GrantedSlots queue;
 
     public Passivation(
             GraphView state, Recorder recorder, WorkerArrivals arrivals, WaitGate waits, IntPredicate isAsleep) {
@@ -41,13 +49,32 @@ public final class Passivation {
         leastMillis = millis;
     }
 
+    /** The next decision passivates the graph if it has nothing to do until it gets a slot. */
+    public void proposeInQueue(GrantedSlots slots) {
+        queue = slots;
+    }
+
     /** The last step of a decision; if that passivates the graph, it is the last of this life. */
     public void advance(long wallMillis) {
         boolean isWorthIt = leastMillis >= 0 && waits.nextDueMillis() > wallMillis + leastMillis + LEAD_MILLIS;
         leastMillis = -1;
         if (isWorthIt && lookedAt != state.eventNumber() && isNothingUnderWay()) {
             lookedAt = state.eventNumber();
-            state.pause().or(waits::waitsFor).filter(any -> onlyWaits()).ifPresent(this::passivate);
+            state.pause()
+                    .or(waits::waitsFor)
+                    .filter(any -> onlyWaits(false))
+                    .ifPresent(reason -> passivate(waits.nextDueMillis(), reason));
+        }
+        GrantedSlots slots = queue;
+        queue = null;
+        if (slots != null
+                && slots.isQueued()
+                && state.passivation().isEmpty()
+                && nextAlarmMillis() > wallMillis + LEAD_MILLIS
+                && lookedInQueueAt != state.eventNumber()
+                && isNothingUnderWay()) {
+            lookedInQueueAt = state.eventNumber();
+            slots.waitsFor().filter(any -> onlyWaits(true)).ifPresent(reason -> passivate(QUEUED, reason));
         }
     }
 
@@ -56,14 +83,14 @@ public final class Passivation {
                 .allMatch(worker -> state.workers().inFlight(worker) == 0);
     }
 
-    private boolean onlyWaits() {
+    private boolean onlyWaits(boolean isQueued) {
         return state.isSealed()
                 && !state.isEnded()
                 && state.schedule().submitting().isEmpty()
-                && IntStream.range(0, state.tasks().count()).allMatch(this::isAtRest);
+                && IntStream.range(0, state.tasks().count()).allMatch(task -> isAtRest(task, isQueued));
     }
 
-    private boolean isAtRest(int task) {
+    private boolean isAtRest(int task, boolean isQueued) {
         TaskTable tasks = state.tasks();
         boolean isNotDue = !tasks.has(task, TaskTable.QUEUED) && (tasks.isFinal(task) || tasks.openInputs(task) > 0);
         return !tasks.has(task, TaskTable.DISPATCHED)
@@ -71,11 +98,11 @@ public final class Passivation {
                 && (isNotDue
                         || waits.waitsIdly(task)
                         || isAsleep.test(task)
-                        || (state.pause().isPresent() && !waits.holds(task)));
+                        || ((isQueued || state.pause().isPresent()) && !waits.holds(task)));
     }
 
     /** What workers hold is durable; given up now, nobody waits for them in the next life. */
-    private void passivate(String waitsFor) {
+    private void passivate(long untilMillis, String waitsFor) {
         TasksByWorker held = new TasksByWorker();
         IntStream.range(0, state.tasks().count())
                 .filter(task -> state.tasks().worker(task) != TaskTable.NO_WORKER)
@@ -83,8 +110,19 @@ public final class Passivation {
         held.drain(
                 worker -> true,
                 (worker, results) -> recorder.record(new GraphEvent.ResultsMissing(worker, results, new int[0])));
-        recorder.record(new GraphEvent.GraphPassivated(waits.nextDueMillis(), waitsFor));
+        recorder.record(new GraphEvent.GraphPassivated(untilMillis, waitsFor));
         arrivals.closeGraph(List.of());
+    }
+
+    public boolean isQueued() {
+        return state.passivation()
+                .filter(event -> event.untilMillis() == QUEUED)
+                .isPresent();
+    }
+
+    /** When the graph has to be awake for its next timer. */
+    public long nextAlarmMillis() {
+        return waits.nextDueMillis() - LEAD_MILLIS;
     }
 
     /** When a passivated graph has to be woken; empty if it is not passivated. */

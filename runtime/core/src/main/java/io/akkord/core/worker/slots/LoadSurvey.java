@@ -87,7 +87,7 @@ public final class LoadSurvey {
                 loads.merge(registrations.applyAsLong(graph.id), finish(graph, tallyOf(graph)), Load::plus);
             }
         }
-        return new LoadByCoordinator(loads);
+        return new LoadByCoordinator(loads, settings.graphOrdering());
     }
 
     /** Returns the load of the bodies that still run although their attempts are over. */
@@ -109,14 +109,11 @@ public final class LoadSurvey {
             return;
         }
         boolean hasWaitedLong = waitedNanos >= LONG_WAIT_NANOS;
-        if (row.options().node().isEmpty()) {
+        if (Affinity.of(row.options()).isEmpty()) {
             row.isStalled = hasWaitedLong || (waitedNanos >= SHORT_WAIT_NANOS && !row.queue().hasAdvanced);
         } else {
             // A partition loses its cached state when it moves, so only the long tasks of other graphs displace it.
-            row.isStalled = !tally.isRunning
-                    && !row.queue().hasAdvanced
-                    && (hasWaitedLong || isBlocked)
-                    && Affinity.of(row.options()).isPresent();
+            row.isStalled = !tally.isRunning && !row.queue().hasAdvanced && (hasWaitedLong || isBlocked);
         }
         if (row.isStalled) {
             tally.fresh.add(row);

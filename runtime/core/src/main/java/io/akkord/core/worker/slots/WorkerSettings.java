@@ -1,6 +1,6 @@
 package io.akkord.core.worker.slots;
 
-import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.load.GraphOrdering;
 import java.util.Map;
 
 /**

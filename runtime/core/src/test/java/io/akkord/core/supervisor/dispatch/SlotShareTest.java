@@ -8,6 +8,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.SchedulerBench;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

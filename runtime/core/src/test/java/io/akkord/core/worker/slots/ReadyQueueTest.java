@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import java.util.ArrayList;

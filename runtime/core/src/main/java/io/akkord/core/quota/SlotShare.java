@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.dispatch;
+package io.akkord.core.quota;
 
 import java.util.Optional;
 
@@ -19,6 +19,10 @@ public final class SlotShare {
         slots = share;
     }
 
+    public void lift() {
+        limited = false;
+    }
+
     /** Tasks under way at the last decision, but those whose bodies wait for others. */
     public int taken() {
         return taken;
@@ -29,31 +33,31 @@ public final class SlotShare {
         return wantsMore;
     }
 
-    boolean isLimited() {
+    public boolean isLimited() {
         return limited;
     }
 
     /** A decision begins with so many tasks under way. */
-    void begin(int underWay) {
+    public void begin(int underWay) {
         taken = underWay;
         wantsMore = false;
     }
 
-    boolean hasRoom() {
+    public boolean hasRoom() {
         return !limited || taken < slots;
     }
 
     /** Whether the task that is next has to stay; that is noted. */
-    boolean holdsBack() {
+    public boolean holdsBack() {
         wantsMore |= !hasRoom();
         return !hasRoom();
     }
 
-    void take() {
+    public void take() {
         taken++;
     }
 
-    Optional<String> waitsFor() {
+    public Optional<String> waitsFor() {
         return wantsMore
                 ? Optional.of("uses " + taken + " of the slots that its owner may use at a time; more tasks are ready")
                 : Optional.empty();

@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.dispatch;
+package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.supervisor.event.StateWatcher;
 import java.util.Optional;

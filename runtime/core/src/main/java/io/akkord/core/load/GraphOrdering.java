@@ -1,4 +1,4 @@
-package io.akkord.core.allocation;
+package io.akkord.core.load;
 
 /** The order among the graphs of one pool that have the same priority. */
 public enum GraphOrdering {

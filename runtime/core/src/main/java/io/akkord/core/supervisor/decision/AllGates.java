@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.dispatch;
+package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.collection.IntList;
 import java.util.Arrays;
@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** Several gates as one: a task passes those that guard it in their order. */
-final class AllGates implements Gate {
+public final class AllGates implements Gate {
 
     private final Gate[] all;
 
-    AllGates(List<Gate> gates) {
+    public AllGates(List<Gate> gates) {
         this.all = gates.toArray(Gate[]::new);
     }
 

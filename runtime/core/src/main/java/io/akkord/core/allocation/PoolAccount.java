@@ -1,0 +1,59 @@
+package io.akkord.core.allocation;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** What the graphs of one pool occupy. Pools are compared by their dominant resources (Ghodsi et al. 2011). */
+final class PoolAccount {
+    final String name;
+    final Pool settings;
+    final Stride stride;
+    final Occupancy used = new Occupancy();
+    final Set<Line> lines = new LinkedHashSet<>();
+    private final Map<Long, PriorityLevel> levels = new HashMap<>();
+    private double dominantSlots;
+    int queuedGraphs;
+    long passivatedTasks;
+    long passivatedMicros;
+
+    PoolAccount(String name, Pool settings, Stride.Clock clock) {
+        this.name = name;
+        this.settings = settings;
+        this.stride = new Stride(clock, settings.weight());
+    }
+
+    PriorityLevel enter(long priority) {
+        PriorityLevel level = levels.computeIfAbsent(priority, PriorityLevel::new);
+        level.members++;
+        return level;
+    }
+
+    void leave(PriorityLevel level) {
+        if (--level.members == 0) {
+            levels.remove(level.priority);
+        }
+    }
+
+    boolean isUnused() {
+        return levels.isEmpty();
+    }
+
+    /** Must follow each change of {@link #used}. */
+    void measure(Occupancy cluster, long nowNanos) {
+        double before = dominantSlots;
+        dominantSlots = used.dominantSlots(cluster);
+        stride.occupy(dominantSlots - before, nowNanos);
+    }
+
+    /** Returns the reserved slots that the pool does not use, in the units of {@link Want#WHOLE}. */
+    long unusedReserve() {
+        return Math.max(0, (long) settings.reservedSlots() * Want.WHOLE - used.slots());
+    }
+
+    PoolUse use() {
+        return new PoolUse(
+                name, settings, (double) used.slots() / Want.WHOLE, queuedGraphs, passivatedTasks, passivatedMicros);
+    }
+}

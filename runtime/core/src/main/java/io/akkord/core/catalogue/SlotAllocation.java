@@ -1,0 +1,85 @@
+package io.akkord.core.catalogue;
+
+import io.akkord.core.allocation.Allocator;
+import io.akkord.core.load.ClusterLoad;
+import io.akkord.core.protocol.CatalogueCommand;
+import io.akkord.core.protocol.CatalogueReply;
+import io.akkord.core.protocol.Recipient;
+import io.akkord.core.quota.Accounts;
+import io.akkord.core.time.Timers;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Connects the {@link Allocator} to supervisors, to the workers and to the waking of passivated graphs. */
+final class SlotAllocation {
+    private final Timers timers;
+    private final CatalogueHost host;
+    private final GraphWaker waker;
+    private final ClusterLoad loads;
+    private final Allocator allocator;
+
+    /** Changes that arrive together are read once, and none is read until a graph has made a claim. */
+    private volatile boolean isOutdated = true;
+
+    SlotAllocation(Timers timers, CatalogueHost host, GraphWaker waker) {
+        this.timers = timers;
+        this.host = host;
+        this.waker = waker;
+        this.loads = host.loads();
+        this.allocator = new Allocator(timers.wallMillis() + 1, host.pools(), waker::wakeNow);
+        waker.leaveAlone(allocator::isParked);
+        loads.onCapacityChange(() -> {
+            if (!isOutdated) {
+                isOutdated = true;
+                timers.execute(this::readWorkers);
+            }
+        });
+    }
+
+    private void readWorkers() {
+        if (isOutdated) {
+            isOutdated = false;
+            allocator.workers(loads.available(), timers.nanos());
+        }
+    }
+
+    /** Returns false for a command that is not about slots. */
+    boolean handle(CatalogueCommand command) {
+        if (command instanceof CatalogueCommand.ClaimSlots claim) {
+            Recipient<CatalogueReply> supervisor = claim.replyTo();
+            readWorkers();
+            allocator.claim(
+                    claim.claim(), answer -> supervisor.tell(new CatalogueReply.Allocated(answer)), timers.nanos());
+        } else if (command instanceof CatalogueCommand.QueueGraph queued) {
+            readWorkers();
+            unpark(queued.claim().graph());
+            waker.passivated(queued.claim().graph(), queued.wallMillis());
+            allocator.park(queued.claim(), timers.nanos());
+        } else if (command instanceof CatalogueCommand.ReleaseSlots release) {
+            release(release.graph());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** The graph has been woken for another reason than its turn. */
+    void unpark(String graph) {
+        allocator.unpark(graph, timers.nanos());
+    }
+
+    void release(String graph) {
+        allocator.release(graph, timers.nanos());
+    }
+
+    void eachSecond() {
+        host.onPools(allocator.eachSecond(timers.nanos()));
+    }
+
+    Map<String, Accounts.Use> withSlots(Map<String, Accounts.Use> byOwner) {
+        Map<String, Accounts.Use> all = new TreeMap<>(byOwner);
+        all.replaceAll((owner, use) ->
+                new Accounts.Use(use.slots() + allocator.usedBy(owner), use.openGraphs(), use.storedBytes()));
+        return all;
+    }
+}
