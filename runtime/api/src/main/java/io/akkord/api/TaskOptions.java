@@ -50,6 +50,10 @@ public record TaskOptions(
         boolean effect,
         List<Limit> limits) {
 
+    /** The name under which {@link #resources()} lists the {@linkplain #withSlots slots} of a task that has several. */
+    @Experimental
+    public static final String SLOTS = "akkord:slots";
+
     private static final int MOST_LIMITS = 8;
 
     /** The options of a pure task with priority 0 and no retries, deadline, limits or placement constraints. */
@@ -161,6 +165,30 @@ public record TaskOptions(
         Map<String, Integer> all = new TreeMap<>(resources);
         all.put(name, amount);
         return with(draft -> draft.resources = all);
+    }
+
+    /**
+     * Returns a copy that occupies the given number of slots of one worker while the task runs. Use it for an operation
+     * that starts threads or needs much memory. The task runs only on workers with at least that many slots. A declared
+     * step with several slots runs in these instead of on a thread for steps.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
+    @Experimental
+    public TaskOptions withSlots(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("the task asks for " + count + " slots; it needs at least 1");
+        }
+        Map<String, Integer> all = new TreeMap<>(resources);
+        all.put(SLOTS, count);
+        all.remove(SLOTS, 1);
+        return with(draft -> draft.resources = all);
+    }
+
+    /** Returns the number of slots that the task asks for, which is 1 by default. */
+    @Experimental
+    public int slots() {
+        return resources.getOrDefault(SLOTS, 1);
     }
 
     /** Returns a copy with a cluster-wide concurrency limit, as described for {@link Task#withLimit}. */

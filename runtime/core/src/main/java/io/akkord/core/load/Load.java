@@ -1,5 +1,6 @@
 package io.akkord.core.load;
 
+import io.akkord.api.TaskOptions;
 import io.akkord.core.liveness.WorkerInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,14 +53,17 @@ public record Load(List<Part> parts) {
     public Load cappedAt(int slots) {
         Load capped = this;
         for (Part part : parts) {
-            if (!part.footprint().step() && part.count() > slots) {
-                capped = capped.plus(part.footprint(), slots - part.count());
+            int most = part.footprint().step()
+                    ? part.count()
+                    : (slots - 1) / part.footprint().slots() + 1;
+            if (part.count() > most) {
+                capped = capped.plus(part.footprint(), most - part.count());
             }
         }
         return capped;
     }
 
-    /** Counts the tasks that compete for slots, or for the threads of steps. Those that have to wait for resources do not. */
+    /** Counts the slots, or the threads of steps, that the tasks ask for. Tasks that have to wait for resources do not count. */
     public int threads(WorkerInfo worker, boolean ofSteps) {
         int threads = 0;
         Load supplied = NONE;
@@ -68,12 +72,14 @@ public record Load(List<Part> parts) {
             if (!part.footprint().resources().isEmpty()) {
                 supplied = supplied.plus(part.footprint(), count);
             }
-            threads += part.footprint().step() == ofSteps ? count : 0;
+            threads += part.footprint().step() == ofSteps
+                    ? count * part.footprint().threadsOn(worker)
+                    : 0;
         }
         return threads;
     }
 
-    /** Returns whether the resources that these tasks leave suffice for another one. */
+    /** Returns whether the resources that these tasks leave suffice for another one. Slots are not considered. */
     public boolean leavesResources(WorkerInfo worker, Footprint wanted) {
         return room(worker, wanted) > 0;
     }
@@ -83,7 +89,8 @@ public record Load(List<Part> parts) {
         if (!wanted.resources().isEmpty() && !worker.resources().containsKey(WorkerInfo.UNRESTRICTED)) {
             for (Map.Entry<String, Integer> amount : wanted.resources().entrySet()) {
                 long left = worker.resources().getOrDefault(amount.getKey(), 0) - used(amount.getKey());
-                room = amount.getValue() > 0 ? Math.min(room, left / amount.getValue()) : room;
+                boolean counts = amount.getValue() > 0 && !amount.getKey().equals(TaskOptions.SLOTS);
+                room = counts ? Math.min(room, left / amount.getValue()) : room;
             }
         }
         return (int) Math.max(0, room);

@@ -12,7 +12,8 @@ public record Requirement(Footprint footprint, Optional<String> role, int stepTh
 
     /** Returns whether the task would begin at once on a worker with this load. */
     boolean isMetBy(WorkerInfo worker, Load load) {
-        return load.threads(worker, footprint.step()) < (footprint.step() ? stepThreads : worker.slots())
+        return load.threads(worker, footprint.step())
+                        <= (footprint.step() ? stepThreads : worker.slots()) - footprint.threadsOn(worker)
                 && load.leavesResources(worker, footprint)
                 && (role.isEmpty() || worker.roles().contains(role.get()));
     }

@@ -458,7 +458,7 @@ public final class WorkerCore {
     /** Tells supervisors which bodies run, who is out of reach and which answers have not come; to be called about once a second. */
     public void reportExecuting() {
         settle();
-        slots.permits().yieldUnused();
+        slots.tick();
         executionReports.tell(graphs.values());
         reachReports.tell(graphs.values());
         graphs.values().forEach(graph -> waiting.callAgain(graph, false));

@@ -204,6 +204,12 @@ final class OneWorker {
         flush();
     }
 
+    void passSeconds(int seconds) {
+        nanos += seconds * 1_000_000_000L;
+        core.reportExecuting();
+        flush();
+    }
+
     List<Integer> startedTasks() {
         return started.stream().map(TaskRow::task).toList();
     }

@@ -113,7 +113,7 @@ final class SlotChecks {
     private void checkRoom(TaskRow row, Supplier<List<TaskRow>> running) {
         require(
                 Invariant.SLOTS_ARE_KEPT,
-                worker.core().running() <= worker.spec().slots(),
+                worker.core().busySlots() <= worker.spec().slots(),
                 () -> worker.id() + " runs " + worker.core().running());
         row.options().resources().forEach((name, amount) -> {
             int taken = amount;
@@ -123,7 +123,10 @@ final class SlotChecks {
             int sum = taken;
             require(
                     Invariant.SLOTS_ARE_KEPT,
-                    sum <= worker.spec().resources().getOrDefault(name, 0),
+                    sum
+                            <= (name.equals(TaskOptions.SLOTS)
+                                    ? worker.spec().slots()
+                                    : worker.spec().resources().getOrDefault(name, 0)),
                     () -> worker.id() + " gives away " + sum + " of " + name);
         });
     }

@@ -32,7 +32,7 @@ public final class GraphCompiler {
     private final GraphOptions options;
     private final TaskRegistry registry = new TaskRegistry();
     private final OperationTable operations;
-    private final OptionsTable taskOptions = new OptionsTable();
+    private final OptionsTable taskOptions;
     private final Supersessions supersessions;
     private int firstOperation;
     private int firstOptions;
@@ -42,6 +42,7 @@ public final class GraphCompiler {
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
+        this.taskOptions = new OptionsTable(encoder::clusterVersion);
     }
 
     /**

@@ -6,7 +6,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What binds a task to certain workers: a node, a role, named resources. */
+/** What binds a task to certain workers: a node, a role, several slots, named resources. */
 public final class Restrictions {
 
     private Restrictions() {}
@@ -31,9 +31,11 @@ public final class Restrictions {
                 .filter(role -> !worker.roles().contains(role))
                 .ifPresent(role -> missing.add("lacks role " + role));
         options.resources().forEach((name, amount) -> {
-            int has = worker.resources().getOrDefault(name, 0);
+            int has = name.equals(TaskOptions.SLOTS)
+                    ? worker.slots()
+                    : worker.resources().getOrDefault(name, 0);
             if (has < amount) {
-                missing.add("has " + has + " of " + name);
+                missing.add("has " + describe(name, has));
             }
         });
         return missing;
@@ -44,7 +46,14 @@ public final class Restrictions {
         List<String> all = new ArrayList<>();
         options.node().ifPresent(node -> all.add("node " + node));
         options.role().ifPresent(role -> all.add("role " + role));
-        options.resources().forEach((name, amount) -> all.add(amount + " of " + name));
+        options.resources().forEach((name, amount) -> all.add(describe(name, amount)));
         return String.join(", ", all);
+    }
+
+    private static String describe(String resource, int amount) {
+        if (resource.equals(TaskOptions.SLOTS)) {
+            return amount + (amount == 1 ? " slot" : " slots");
+        }
+        return amount + " of " + resource;
     }
 }

@@ -5,17 +5,14 @@ import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.worker.state.GraphQueue;
 import io.akkord.core.worker.state.GraphQueue.Entry;
 import io.akkord.core.worker.state.TaskRow;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ready tasks of all graphs in the order in which they run: {@link GraphOrdering} says which graph is next, its {@link
- * GraphQueue} which of its tasks. Tasks whose resources are taken step aside until something is given back.
+ * GraphQueue} which of its tasks.
  *
  * <p>Looking for the next graph is linear in the graphs that have ready tasks.
  */
@@ -26,24 +23,13 @@ final class ReadyQueue {
 
     private final GraphOrdering ordering;
     private final List<GraphQueue> queues = new ArrayList<>();
-    private final ArrayDeque<Entry> aside = new ArrayDeque<>();
-    private final Map<String, Integer> free;
+
     private final FairShare shares = new FairShare();
     private long arrivals;
     private long sequence;
 
-    /** A task that has its resources already, and so comes first. */
-    private @Nullable TaskRow favoured;
-
-    ReadyQueue(Map<String, Integer> resources, GraphOrdering ordering) {
-        this.free = new HashMap<>(resources);
+    ReadyQueue(GraphOrdering ordering) {
         this.ordering = ordering;
-    }
-
-    /** Makes a queue that takes from the same resources as another one. */
-    ReadyQueue(ReadyQueue other) {
-        this.free = other.free;
-        this.ordering = other.ordering;
     }
 
     void add(TaskRow row) {
@@ -73,31 +59,19 @@ final class ReadyQueue {
     }
 
     /**
-     * The next task, with its resources taken; null if none can start.
+     * Removes the next task, or returns null if there is none. Its graph is charged only by {@link #begin}.
      *
      * @param onlyRepeated whether only tasks that were dispatched before, here or elsewhere, may start
      */
     @Nullable
     TaskRow poll(boolean onlyRepeated) {
-        TaskRow first = favoured;
-        if (first != null) {
-            favoured = null;
-            begin(first.queue(), first);
-            return first;
+        GraphQueue queue = next(onlyRepeated);
+        Entry entry = queue == null ? null : queue.peek(onlyRepeated);
+        if (queue == null || entry == null) {
+            return null;
         }
-        for (GraphQueue queue = next(onlyRepeated); queue != null; queue = next(onlyRepeated)) {
-            Entry entry = queue.peek(onlyRepeated);
-            if (entry == null) {
-                return null;
-            }
-            queue.take(entry);
-            if (occupy(entry.row().options().resources())) {
-                begin(queue, entry.row());
-                return entry.row();
-            }
-            aside.add(entry);
-        }
-        return null;
+        queue.take(entry);
+        return entry.row();
     }
 
     /** The graph whose task is next; null if none has one. */
@@ -144,25 +118,24 @@ final class ReadyQueue {
     }
 
     /** Charges the graph with a task that is taken. */
-    void begin(GraphQueue queue, TaskRow row) {
+    void begin(TaskRow row) {
+        GraphQueue queue = row.queue();
         row.chargedMicros = queue.meanMicros;
         queue.hasAdvanced = true;
-        shares.begin(queue, row.chargedMicros);
+        shares.begin(queue, row.chargedMicros * row.slots);
     }
 
     /** A task that was taken has run for so long; nothing if it has not run. */
     void ran(TaskRow row, long micros) {
         GraphQueue queue = row.queue();
-        shares.ran(queue, row.chargedMicros, micros);
+        shares.ran(queue, row.chargedMicros * row.slots, micros * row.slots);
         row.chargedMicros = micros;
         queue.meanMicros = Math.max(1, queue.meanMicros == 0 ? micros : (queue.meanMicros * 7 + micros) / 8);
     }
 
-    /** Whether {@link #poll} would find nothing; tasks whose resources are taken do not count. */
+    /** Whether {@link #poll} would find nothing. */
     boolean isEmpty(boolean onlyRepeated) {
-        if (favoured != null) {
-            return false;
-        }
+
         for (GraphQueue queue : queues) {
             if (!queue.isEmpty(onlyRepeated)) {
                 return false;
@@ -180,64 +153,8 @@ final class ReadyQueue {
         return micros;
     }
 
-    private boolean occupy(Map<String, Integer> needs) {
-        if (needs.isEmpty() || free.containsKey(WorkerInfo.UNRESTRICTED)) {
-            return true;
-        }
-        for (Map.Entry<String, Integer> need : needs.entrySet()) {
-            if (free.getOrDefault(need.getKey(), 0) < need.getValue()) {
-                return false;
-            }
-        }
-        needs.forEach((name, amount) -> free.merge(name, -amount, Integer::sum));
-        return true;
-    }
-
-    /** Gives back what a task occupied. */
-    void giveBack(TaskRow row) {
-        Map<String, Integer> needs = row.options().resources();
-        if (!needs.isEmpty()) {
-            needs.forEach((name, amount) -> free.merge(name, amount, Integer::sum));
-            putBackAside();
-        }
-    }
-
-    /** Lets the tasks that stepped aside try again. */
-    void putBackAside() {
-        List<Entry> again = new ArrayList<>(aside);
-        aside.clear();
-        again.forEach(this::put);
-    }
-
-    /**
-     * Gives free resources to the best task that has stepped aside for them. Without this, the tasks of the queue that shares the
-     * resources could hand them on among themselves for ever. The task may be gone by the time that it is polled.
-     */
-    void favourAside() {
-        if (favoured == null) {
-            for (Entry entry : aside.stream().sorted().toList()) {
-                if (entry.row().state == TaskRow.State.READY
-                        && occupy(entry.row().options().resources())) {
-                    aside.remove(entry);
-                    favoured = entry.row();
-                    return;
-                }
-            }
-        }
-    }
-
-    boolean hasFavoured() {
-        return favoured != null;
-    }
-
-    /** Visits the tasks that wait for a thread or for resources. */
+    /** Visits the queued tasks, including some that no longer wait. */
     void forEachWaiting(Consumer<TaskRow> action) {
-        Consumer<Entry> ifReady = entry -> {
-            if (entry.row().state == TaskRow.State.READY) {
-                action.accept(entry.row());
-            }
-        };
-        queues.forEach(queue -> queue.forEach(ifReady));
-        aside.forEach(ifReady);
+        queues.forEach(queue -> queue.forEach(entry -> action.accept(entry.row())));
     }
 }

@@ -25,19 +25,22 @@ public final class Slots {
 
     private final OpenBundles bundles;
     private final Permits permits;
-    /** Tasks that have begun in slots, but for those in open bundles. */
-    private int running;
+    /** The tasks that have begun, except for those in open bundles. */
+    private final Occupancy running;
 
-    private int runningSteps;
+    private final Reservations reservations;
 
     public Slots(WorkerSettings settings, WorkerPort port, UnrecordedCompletions unrecorded) {
         this.settings = settings;
         this.port = port;
         this.unrecorded = unrecorded;
-        this.ready = new ReadyQueue(settings.resources(), settings.graphOrdering());
-        this.steps = new ReadyQueue(ready);
+        this.ready = new ReadyQueue(settings.graphOrdering());
+        this.steps = new ReadyQueue(settings.graphOrdering());
+        this.running = new Occupancy(settings);
         this.bundles = new OpenBundles(port, ready, this::begun);
         this.permits = new Permits(port, settings, this::add);
+        this.reservations =
+                new Reservations(running, this::unoccupied, row -> queueOf(row).addAgain(row), port::nanos);
     }
 
     /** A row misses no input and waits for a slot. */
@@ -48,6 +51,8 @@ public final class Slots {
         }
         row.state = TaskRow.State.READY;
         row.readyNanos = port.nanos();
+        // An inline worker also gets tasks that are larger than itself.
+        row.slots = Math.min(row.slots, settings.slots());
         if (permits.admit(row)) {
             add(row);
         }
@@ -91,25 +96,19 @@ public final class Slots {
     }
 
     private @Nullable TaskRow take(boolean isStep) {
-        TaskRow next = isStep ? firstStep() : first();
+        TaskRow next = first(isStep);
         while (next != null && isSetAside(next)) {
-            giveUp(next);
-            ran(next, 0);
-            next = isStep ? firstStep() : first();
+            exclusive.ended(next);
+            next = first(isStep);
         }
         if (next != null) {
-            next.state = TaskRow.State.STARTED;
-            count(next, 1);
+            begun(next);
         }
         return next;
     }
 
-    private void count(TaskRow row, int change) {
-        if (row.isStep()) {
-            runningSteps += change;
-        } else {
-            running += change;
-        }
+    private int unoccupied(String name) {
+        return running.free(name) - (name.equals(Occupancy.SLOTS) ? bundles.slots() : 0);
     }
 
     private boolean isSetAside(TaskRow row) {
@@ -123,23 +122,44 @@ public final class Slots {
         return !permits.admit(row);
     }
 
-    /** With its memory full a worker goes on one task at a time: what that task frees may be what is needed. */
-    private @Nullable TaskRow first() {
-        int slots = port.isPaused() ? 1 : settings.slots();
-        return exclusive.isWanted()
-                ? exclusive.poll(running())
-                : busy() < slots ? ready.poll(unrecorded.isAtLimit()) : null;
+    private @Nullable TaskRow first(boolean isStep) {
+        if (exclusive.isWanted()) {
+            return isStep ? null : exclusive.poll(running());
+        }
+        if (isPaused(isStep)) {
+            return null;
+        }
+        TaskRow reserved = reservations.satisfied(isStep);
+        if (reserved != null) {
+            reservations.remove(reserved);
+            return reserved;
+        }
+        while (reservations.leaveThread(isStep)) {
+            TaskRow next = (isStep ? steps : ready).poll(unrecorded.isAtLimit());
+            if (next == null || reservations.admit(next)) {
+                return next;
+            }
+        }
+        return null;
     }
 
-    private @Nullable TaskRow firstStep() {
-        return hasStep() ? steps.poll(unrecorded.isAtLimit()) : null;
+    /** With its memory full a worker goes on one task at a time: what that task frees may be what is needed. */
+    private boolean isPaused(boolean forStep) {
+        return (forStep ? running.steps() : busy()) > 0 && port.isPaused();
+    }
+
+    private boolean hasFirst(boolean isStep) {
+        if (exclusive.isWanted()) {
+            return !isStep && running() == 0;
+        }
+        boolean hasTask = reservations.satisfied(isStep) != null
+                || (!(isStep ? steps : ready).isEmpty(unrecorded.isAtLimit()) && reservations.leaveThread(isStep));
+        return hasTask && !isPaused(isStep);
     }
 
     /** Whether {@link #takeStep} may give a step now. */
     public boolean hasStep() {
-        return !steps.isEmpty(unrecorded.isAtLimit())
-                && runningSteps < (port.isPaused() ? 1 : settings.stepThreads())
-                && !exclusive.isWanted();
+        return hasFirst(true);
     }
 
     /** A slot's part in a bundle of short tasks; null if it is to {@link #take} a single one. */
@@ -152,20 +172,25 @@ public final class Slots {
         if (busy() >= settings.slots() || isHeldBack()) {
             return null;
         }
-        Bundle.Share share = bundles.begin(mostMicros, least, settings.slots() - running);
+        Bundle.Share share = bundles.begin(mostMicros, least, running.free(Occupancy.SLOTS));
         return share == null ? bundles.join() : share;
     }
 
     /** Whether something that is ready may not start: it is better decided task by task. */
     private boolean isHeldBack() {
-        return exclusive.isWanted() || unrecorded.isAtLimit() || port.isPaused() || ready.hasFavoured();
+        return exclusive.isWanted()
+                || unrecorded.isAtLimit()
+                || port.isPaused()
+                || reservations.satisfied(false) != null
+                || !reservations.leaveThread(false);
     }
 
-    /** A slot has begun a task by itself. */
     private void begun(TaskRow row) {
         row.state = TaskRow.State.STARTED;
-        running++;
-        ready.begin(row.graph.ready, row);
+        running.add(row);
+        if (!row.isAlone()) {
+            queueOf(row).begin(row);
+        }
     }
 
     public Permits permits() {
@@ -179,6 +204,10 @@ public final class Slots {
     /** The task that a slot goes on with by itself; null if none may start, or the first one wants a begin of its own. */
     @Nullable
     public TaskRow takeNext() {
+        TaskRow reserved = reservations.satisfied(false);
+        if (reserved != null && !reserved.mayFollow()) {
+            return null;
+        }
         TaskRow next = take();
         if (next != null && !next.mayFollow()) {
             free(next);
@@ -195,21 +224,15 @@ public final class Slots {
 
     /** A started task has ended: what it had to itself is free again. */
     public void free(TaskRow row) {
-        count(row, -1);
-        giveUp(row);
+        running.remove(row);
+        exclusive.ended(row);
+        reservations.ended(row, !unrecorded.isAtLimit());
     }
 
-    private void giveUp(TaskRow row) {
-        if (row.isAlone()) {
-            exclusive.ended(row);
-        } else if (!row.options().resources().isEmpty()) {
-            queueOf(row).giveBack(row);
-            ReadyQueue other = row.isStep() ? ready : steps;
-            if (!unrecorded.isAtLimit()) {
-                other.favourAside();
-            }
-            other.putBackAside();
-        }
+    /** Lets go of permits and reservations that have been held in vain. It is to be called about once a second. */
+    public void tick() {
+        permits.yieldUnused();
+        reservations.suspendOverdue();
     }
 
     /** Whether a free slot would be given a task now. */
@@ -219,11 +242,7 @@ public final class Slots {
 
     /** Whether {@link #take} would give a task now. */
     public boolean hasSingle() {
-        if (exclusive.isWanted()) {
-            return running() == 0;
-        }
-        int bodies = busy();
-        return bodies < settings.slots() && !ready.isEmpty(unrecorded.isAtLimit()) && (bodies == 0 || !port.isPaused());
+        return hasFirst(false);
     }
 
     /** Expected run time of all that waits for a slot. */
@@ -233,8 +252,14 @@ public final class Slots {
 
     /** Visits the tasks that wait for a slot, for a thread of steps or for resources. */
     void forEachWaiting(Consumer<TaskRow> action) {
-        ready.forEachWaiting(action);
-        steps.forEachWaiting(action);
+        Consumer<TaskRow> ifReady = row -> {
+            if (row.state == TaskRow.State.READY) {
+                action.accept(row);
+            }
+        };
+        ready.forEachWaiting(ifReady);
+        steps.forEachWaiting(ifReady);
+        reservations.forEachWaiting(ifReady);
     }
 
     /** Counts the slots that may not be used, because the memory is full or a task must run alone. */
@@ -247,11 +272,11 @@ public final class Slots {
 
     /** Slots that have a task. */
     public int busy() {
-        return running + bundles.slots();
+        return running.slots() + bundles.slots();
     }
 
     /** Tasks that run, in slots or as steps. */
     public int running() {
-        return busy() + runningSteps;
+        return running.tasks() + bundles.slots();
     }
 }

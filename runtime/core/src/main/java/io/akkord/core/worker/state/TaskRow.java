@@ -87,6 +87,12 @@ public final class TaskRow {
     /** Its place among those that became ready. */
     public long sequence;
 
+    /** The number of slots that it needs, unless it is a step. */
+    public int slots;
+
+    /** Its place among those that began. */
+    public long startNumber;
+
     /** Its place in the open bundle; {@link #NONE} if it is in none. */
     public int member = NONE;
     /** The bundle for which inputs were counted that will come from its tasks. */
@@ -113,7 +119,8 @@ public final class TaskRow {
         this.rank = rank;
         this.inputs = inputs;
         this.literals = literals;
-        this.isStep = graph.stepOperations.get(operation) && !isAlone();
+        this.isStep = graph.stepOperations.get(operation) && !isAlone() && options.slots() == 1;
+        this.slots = options.slots();
     }
 
     public String graphId() {
@@ -181,9 +188,14 @@ public final class TaskRow {
         return options.deadline().isEmpty() && !isAlone();
     }
 
-    /** Whether it runs on a thread for steps. A step that must run alone takes a slot instead. */
+    /** Whether it runs on a thread for steps. A step that must run alone or asks for several slots does not. */
     public boolean isStep() {
         return isStep;
+    }
+
+    /** Whether one slot, or one thread for steps, is all that it needs. */
+    public boolean needsOnlyAThread() {
+        return slots == 1 && options.resources().isEmpty();
     }
 
     /** The queue in which it waits while it is ready. */
@@ -246,7 +258,7 @@ public final class TaskRow {
                 && earlier == null
                 && mayFollow()
                 && !options.effect()
-                && options.resources().isEmpty()
+                && needsOnlyAThread()
                 && !isLimited()
                 && local != null
                 && local.subscribers == null;

@@ -11,7 +11,6 @@ import io.akkord.core.worker.state.WorkerGraph;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,16 +28,24 @@ class ReadyQueueTest {
         return row(graph, task, rank, TaskOptions.DEFAULT);
     }
 
+    private static TaskRow begin(ReadyQueue queue) {
+        TaskRow next = queue.poll(false);
+        if (next != null) {
+            queue.begin(next);
+        }
+        return next;
+    }
+
     private static List<Integer> drain(ReadyQueue queue) {
         List<Integer> order = new ArrayList<>();
-        for (TaskRow next = queue.poll(false); next != null; next = queue.poll(false)) {
+        for (TaskRow next = begin(queue); next != null; next = begin(queue)) {
             order.add(next.task());
         }
         return order;
     }
 
     private static ReadyQueue queue(GraphOrdering ordering) {
-        return new ReadyQueue(Map.of("gpu", 1), ordering);
+        return new ReadyQueue(ordering);
     }
 
     @Test
@@ -75,7 +82,7 @@ class ReadyQueueTest {
         long heavyMicros = 0;
         long lightMicros = 0;
         while (heavyMicros + lightMicros < 1_000_000) {
-            TaskRow next = Objects.requireNonNull(queue.poll(false));
+            TaskRow next = Objects.requireNonNull(begin(queue));
             boolean isHeavy = next.graph == heavy;
             long ran = isHeavy ? 1000 : 200;
             heavyMicros += isHeavy ? ran : 0;
@@ -83,6 +90,18 @@ class ReadyQueueTest {
             queue.ran(next, ran);
         }
         assertThat((double) heavyMicros / lightMicros).isCloseTo(3, within(0.1));
+    }
+
+    @Test
+    void aGraphPaysForEverySlotOfItsTasks() {
+        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
+        WorkerGraph wide = new WorkerGraph("wide", dirty -> {});
+        for (int task = 0; task < 100; task++) {
+            queue.add(row(wide, task, 0, TaskOptions.DEFAULT.withSlots(4)));
+        }
+        submit(queue, "narrow", 1, 100);
+
+        assertThat(Collections.frequency(run(queue, 100), "wide")).isCloseTo(20, within(1));
     }
 
     @Test
@@ -94,14 +113,14 @@ class ReadyQueueTest {
             queue.add(row(early, task, 0));
         }
         for (int n = 0; n < 100; n++) {
-            queue.ran(Objects.requireNonNull(queue.poll(false)), 1000);
+            queue.ran(Objects.requireNonNull(begin(queue)), 1000);
         }
         for (int task = 0; task < 100; task++) {
             queue.add(row(late, task, 0));
         }
         int lateOnes = 0;
         for (int n = 0; n < 40; n++) {
-            TaskRow next = Objects.requireNonNull(queue.poll(false));
+            TaskRow next = Objects.requireNonNull(begin(queue));
             lateOnes += next.graph == late ? 1 : 0;
             queue.ran(next, 1000);
         }
@@ -145,7 +164,7 @@ class ReadyQueueTest {
     void aNewGraphDoesNotWaitForAHeavyOneOrPayForALongTaskInAnotherSlot() {
         ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
         submit(queue, "long", 1, 1);
-        TaskRow slow = Objects.requireNonNull(queue.poll(false));
+        TaskRow slow = Objects.requireNonNull(begin(queue));
         submit(queue, "batch", 10_000, 1000);
         run(queue, 12);
         queue.ran(slow, 3_600_000_000L);
@@ -167,7 +186,7 @@ class ReadyQueueTest {
         submit(queue, "a", 1, 1);
         submit(queue, "b", 1, 1);
         StringBuilder order = new StringBuilder();
-        for (TaskRow next = queue.poll(false); next != null; next = queue.poll(false)) {
+        for (TaskRow next = begin(queue); next != null; next = begin(queue)) {
             order.append(next.graph.id);
             queue.ran(next, micros);
             if (next.task() + 1 < steps) {
@@ -189,7 +208,7 @@ class ReadyQueueTest {
     private static List<String> run(ReadyQueue queue, int tasks) {
         List<String> graphs = new ArrayList<>();
         while (graphs.size() < tasks) {
-            TaskRow next = Objects.requireNonNull(queue.poll(false));
+            TaskRow next = Objects.requireNonNull(begin(queue));
             queue.ran(next, 500_000);
             graphs.add(next.graph.id);
         }
@@ -218,25 +237,11 @@ class ReadyQueueTest {
         int before = 0;
         for (int task = 1; task < 3000; task++) {
             queue.add(row(dear, task, 0, TaskOptions.DEFAULT.withPriority(1)));
-            if (Objects.requireNonNull(queue.poll(false)).graph == poor) {
+            if (Objects.requireNonNull(begin(queue)).graph == poor) {
                 before = task;
             }
         }
         assertThat(before).isCloseTo(1000, within(2));
-    }
-
-    @Test
-    void tasksWhoseResourcesAreTakenStepAside() {
-        WorkerGraph graph = new WorkerGraph("g", dirty -> {});
-        ReadyQueue queue = queue(GraphOrdering.FAIR_SHARE);
-        TaskOptions gpu = TaskOptions.DEFAULT.withResource("gpu", 1);
-        queue.add(row(graph, 1, 9, gpu));
-        queue.add(row(graph, 2, 8, gpu));
-        queue.add(row(graph, 3, 7));
-        TaskRow first = Objects.requireNonNull(queue.poll(false));
-        assertThat(drain(queue)).containsExactly(3);
-        queue.giveBack(first);
-        assertThat(drain(queue)).containsExactly(2);
     }
 
     @Test
