@@ -2,6 +2,8 @@ package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.access.AdmissionPolicy;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.allocation.Pools;
 import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
@@ -76,11 +78,9 @@ public record NodeSettings(
             Duration lockLease,
             int snapshotEvery,
             int keepEvents,
-            RetentionPolicy retention) {
-        public Pools pools() {
-            return Pools.NONE;
-        }
-    }
+            RetentionPolicy retention,
+            Pools pools,
+            AdmissionPolicy admission) {}
 
     /**
      * What decides where and when tasks go.

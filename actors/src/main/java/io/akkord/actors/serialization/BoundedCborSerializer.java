@@ -80,6 +80,7 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
         return CBORMapper.builder(factory)
                 .addModule(new ActorRefModule(system))
                 .addModule(new ProtocolModule())
+                .addModule(new AddedComponents())
                 .addModule(new ParameterNamesModule(JsonCreator.Mode.PROPERTIES))
                 .addModule(new Jdk8Module())
                 .addModule(new JavaTimeModule())

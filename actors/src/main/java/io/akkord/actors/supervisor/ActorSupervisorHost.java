@@ -15,6 +15,7 @@ import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -136,6 +137,11 @@ final class ActorSupervisorHost implements SupervisorHost {
     @Override
     public GraphHistory history() {
         return history;
+    }
+
+    @Override
+    public AdmissionPolicy admission() {
+        return environment.settings().coordinator().admission();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
+import io.akkord.core.access.AdmissionPolicy;
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
@@ -87,7 +89,9 @@ public final class TestSettings {
                         Duration.ofSeconds(30),
                         snapshotEvery,
                         keepEvents,
-                        retention),
+                        retention,
+                        Pools.NONE,
+                        AdmissionPolicy.OPEN),
                 new NodeSettings.Worker(
                         2,
                         200,

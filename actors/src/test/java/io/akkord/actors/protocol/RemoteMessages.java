@@ -179,6 +179,15 @@ public final class RemoteMessages {
                 new GraphCommand.ReplaceCode("9f86d081", "ada@büro", client),
                 new GraphCommand.PauseGraph("ada", "outage", client),
                 new GraphCommand.UnpauseGraph("ada", client),
+                new GraphCommand.SubmitGraph(
+                        1,
+                        5,
+                        GraphOptions.DEFAULT.withPool("reports").withPriority(-3),
+                        false,
+                        0,
+                        bytes(9),
+                        client,
+                        Optional.of("reports")),
                 new GraphCommand.RetryNow("ada", client),
                 new GraphCommand.SignalWithStart(
                         7, "item", List.of("java.lang.String"), new byte[] {1}, new byte[] {2}, true, client),

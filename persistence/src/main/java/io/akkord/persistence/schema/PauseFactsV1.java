@@ -2,7 +2,7 @@ package io.akkord.persistence.schema;
 
 import io.akkord.core.supervisor.event.GraphEvent;
 
-/** Version 1 of the facts about pauses of graphs and of retries. Never change a field here: add a version beside it. */
+/** Version 1 of the facts about pauses of graphs and of retries, and about pools. Never change a field here: add a version beside it. */
 final class PauseFactsV1 {
     private PauseFactsV1() {}
 
@@ -15,6 +15,7 @@ final class PauseFactsV1 {
                 RetriesExpedited.class,
                 RetriesExpedited::of,
                 RetriesExpedited::event);
+        all.writes(1, GraphEvent.SharingSet.class, SharingSet.class, SharingSet::of, SharingSet::event);
     }
 
     record GraphPaused(String by, String reason, long wallMillis) {
@@ -44,6 +45,16 @@ final class PauseFactsV1 {
 
         GraphEvent.RetriesExpedited event() {
             return new GraphEvent.RetriesExpedited(by, wallMillis);
+        }
+    }
+
+    record SharingSet(String pool, int priority, int weight, String by, long wallMillis) {
+        static SharingSet of(GraphEvent.SharingSet e) {
+            return new SharingSet(e.pool(), e.priority(), e.weight(), e.by(), e.wallMillis());
+        }
+
+        GraphEvent.SharingSet event() {
+            return new GraphEvent.SharingSet(pool, priority, weight, by, wallMillis);
         }
     }
 }

@@ -86,6 +86,7 @@ public final class SampleEvents {
                 new GraphEvent.GraphResumed("ada@büro", 1_767_225_600_994L),
                 new GraphEvent.GraphPaused("ada@büro", "outage", 1_767_225_600_996L),
                 new GraphEvent.GraphUnpaused("ada@büro", 1_767_225_600_997L),
+                new GraphEvent.SharingSet("reports", -7, 3, "ada@büro", 1_767_225_600_997L),
                 new GraphEvent.RetriesExpedited("ada@büro", 1_767_225_600_998L),
                 new GraphEvent.ValueExposed("state", new byte[] {10, 0}),
                 new GraphEvent.RunBegan(812, 3, 1_767_225_600_999L),

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Added;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param weight the graph's relative share of worker time, from 1 to 10,000
  * @param speculation the multiple of its expected run time after which a pure task gets a speculative copy, from 1 to
  *     1,000, or 0 to disable speculation
+ * @param pool the pool whose share of the cluster the graph uses, or empty to inherit it
+ * @param priority the graph's rank within its pool, or empty to inherit it
  */
 public record GraphOptions(
         Optional<GraphId> id,
@@ -31,7 +34,12 @@ public record GraphOptions(
         boolean fuse,
         long seed,
         int weight,
-        double speculation) {
+        double speculation,
+        @Added Optional<String> pool,
+        @Added Optional<Integer> priority) {
+
+    /** The maximum priority of a graph. Its negation is the minimum. */
+    public static final int MOST_PRIORITY = 1_000_000;
 
     /** The maximum weight of a graph. */
     public static final int MOST_WEIGHT = 10_000;
@@ -56,16 +64,41 @@ public record GraphOptions(
     /**
      * Creates options from all components.
      *
-     * @throws IllegalArgumentException if the weight or the speculation factor is out of range
+     * @throws IllegalArgumentException if a number is out of range, or the pool's name is invalid
      */
     public GraphOptions {
-        if (weight < 1 || weight > MOST_WEIGHT) {
-            throw new IllegalArgumentException("the weight is " + weight + "; it must be from 1 to " + MOST_WEIGHT);
-        }
+        Sharing.checkWeight(weight);
+        pool.ifPresent(Sharing::checkPool);
+        priority.ifPresent(Sharing::checkPriority);
         if (speculation != 0 && !(speculation >= 1 && speculation <= MOST_SPECULATION)) {
             throw new IllegalArgumentException("the speculation factor is " + speculation + "; it must be from 1 to "
                     + MOST_SPECULATION + ", or 0 to disable speculation");
         }
+    }
+
+    /** Creates options without a pool and a priority. */
+    public GraphOptions(
+            Optional<GraphId> id,
+            ShardingStrategy sharding,
+            Ordering ordering,
+            Durability durability,
+            boolean failFast,
+            boolean fuse,
+            long seed,
+            int weight,
+            double speculation) {
+        this(
+                id,
+                sharding,
+                ordering,
+                durability,
+                failFast,
+                fuse,
+                seed,
+                weight,
+                speculation,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /**
@@ -89,13 +122,25 @@ public record GraphOptions(
                 fuse,
                 seed,
                 weight,
-                speculation);
+                speculation,
+                pool,
+                priority);
     }
 
     /** Returns a copy without a graph name. The journal stores the options in this form. */
     public GraphOptions withoutId() {
         return new GraphOptions(
-                Optional.empty(), sharding, ordering, durability, failFast, fuse, seed, weight, speculation);
+                Optional.empty(),
+                sharding,
+                ordering,
+                durability,
+                failFast,
+                fuse,
+                seed,
+                weight,
+                speculation,
+                pool,
+                priority);
     }
 
     /**
@@ -105,7 +150,8 @@ public record GraphOptions(
      *     the fewest input bytes
      */
     public GraphOptions withSharding(ShardingStrategy value) {
-        return new GraphOptions(id, value, ordering, durability, failFast, fuse, seed, weight, speculation);
+        return new GraphOptions(
+                id, value, ordering, durability, failFast, fuse, seed, weight, speculation, pool, priority);
     }
 
     /**
@@ -116,7 +162,8 @@ public record GraphOptions(
      * @see Task#withPriority
      */
     public GraphOptions withOrdering(Ordering value) {
-        return new GraphOptions(id, sharding, value, durability, failFast, fuse, seed, weight, speculation);
+        return new GraphOptions(
+                id, sharding, value, durability, failFast, fuse, seed, weight, speculation, pool, priority);
     }
 
     /**
@@ -130,7 +177,8 @@ public record GraphOptions(
      * @see Task#checkpointed()
      */
     public GraphOptions withDurability(Durability value) {
-        return new GraphOptions(id, sharding, ordering, value, failFast, fuse, seed, weight, speculation);
+        return new GraphOptions(
+                id, sharding, ordering, value, failFast, fuse, seed, weight, speculation, pool, priority);
     }
 
     /**
@@ -140,7 +188,8 @@ public record GraphOptions(
      * option stops do not run their {@linkplain Task#onCancel cleanup}, but a {@link Saga} undoes its steps.
      */
     public GraphOptions withFailFast() {
-        return new GraphOptions(id, sharding, ordering, durability, true, fuse, seed, weight, speculation);
+        return new GraphOptions(
+                id, sharding, ordering, durability, true, fuse, seed, weight, speculation, pool, priority);
     }
 
     /**
@@ -150,23 +199,26 @@ public record GraphOptions(
      * {@link Task#withKey}.
      */
     public GraphOptions withoutFusion() {
-        return new GraphOptions(id, sharding, ordering, durability, failFast, false, seed, weight, speculation);
+        return new GraphOptions(
+                id, sharding, ordering, durability, failFast, false, seed, weight, speculation, pool, priority);
     }
 
     /** Returns a copy with the given seed for {@link ShardingStrategy#RANDOM}. The default seed is 0. */
     public GraphOptions withSeed(long value) {
-        return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, value, weight, speculation);
+        return new GraphOptions(
+                id, sharding, ordering, durability, failFast, fuse, value, weight, speculation, pool, priority);
     }
 
     /**
-     * Returns a copy with the given weight, from 1 to 10,000. When graphs compete for a worker, a graph of weight 2
+     * Returns a copy with the given weight, from 1 to 10,000. Within one pool and priority, a graph of weight 2
      * gets twice as much time as a graph of weight 1.
      *
-     * @param value the relative share of worker time; the default is 1
+     * @param value the relative share of worker time; the default is 1, which the session's weight replaces
      * @throws IllegalArgumentException if the weight is out of range
      */
     public GraphOptions withWeight(int value) {
-        return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, value, speculation);
+        return new GraphOptions(
+                id, sharding, ordering, durability, failFast, fuse, seed, value, speculation, pool, priority);
     }
 
     /**
@@ -181,6 +233,44 @@ public record GraphOptions(
      * @see TaskOptions#withExpectedRun
      */
     public GraphOptions withSpeculation(double factor) {
-        return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, weight, factor);
+        return new GraphOptions(
+                id, sharding, ordering, durability, failFast, fuse, seed, weight, factor, pool, priority);
+    }
+
+    /**
+     * Returns a copy that runs the graph in a pool. Without one, the graph takes that of its session or its parent, or else
+     * the pool that is named after its owner. A cluster refuses a pool that is neither configured nor the owner's own.
+     *
+     * @throws IllegalArgumentException if the name is blank, has control characters or has more than 64 characters
+     */
+    public GraphOptions withPool(String value) {
+        return withSharing(Sharing.of(this).withPool(value));
+    }
+
+    /**
+     * Returns a copy with the given priority. Within a pool, graphs with higher values get free slots first. Without a
+     * priority, the graph takes that of its session or its parent, or else 0.
+     *
+     * @throws IllegalArgumentException if the priority is not from -1,000,000 to 1,000,000
+     */
+    public GraphOptions withPriority(int value) {
+        return withSharing(Sharing.of(this).withPriority(value));
+    }
+
+    /** Returns a copy in which the pool, the priority and the weight are all replaced, also by values that are not set. */
+    @Experimental
+    public GraphOptions withSharing(Sharing value) {
+        return new GraphOptions(
+                id,
+                sharding,
+                ordering,
+                durability,
+                failFast,
+                fuse,
+                seed,
+                value.weight().orElse(1),
+                speculation,
+                value.pool(),
+                value.priority());
     }
 }

@@ -52,6 +52,15 @@ public record GraphStatus(
      */
     public static final Attributes.Key<Long> RUN = new Attributes.Key<>("run", Long::valueOf);
 
+    /** Tells the pool that was chosen for the graph. Without one, the graph is in the pool of its owner. */
+    public static final Attributes.Key<String> POOL = new Attributes.Key<>("pool", name -> name);
+
+    /** Tells the graph's priority. It is not set for the default of 0. */
+    public static final Attributes.Key<Integer> PRIORITY = new Attributes.Key<>("priority", Integer::valueOf);
+
+    /** Tells the graph's weight. It is not set for the default of 1. */
+    public static final Attributes.Key<Integer> WEIGHT = new Attributes.Key<>("weight", Integer::valueOf);
+
     /** Treats missing attributes, as in JSON that was written for an older release, as none. */
     public GraphStatus {
         attributes = Objects.requireNonNullElse(attributes, Attributes.NONE);

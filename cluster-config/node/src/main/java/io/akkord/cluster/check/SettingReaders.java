@@ -11,6 +11,7 @@ enum SettingReaders {
     COORDINATORS(
             "coordinators",
             "coordinator",
+            "pools",
             "journal",
             "code",
             "storage.journal",

@@ -1,7 +1,6 @@
 package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.tls.TlsMaterial;
@@ -70,18 +69,7 @@ public final class AccessSettings {
     }
 
     private User user(String name) {
-        String at = SettingTable.USERS.path() + "." + ConfigUtil.joinPath(name);
-        if (!name.matches(Users.NAME)) {
-            throw new SettingsException(at + " (" + Origins.of(config, at)
-                    + ") is not a valid user name; allowed: at most 64 letters, digits and _ . @ -,"
-                    + " a letter or digit first");
-        }
-        for (String key : checked.names(new Setting.Text(at, "{ right = ... } and further keys of " + KEYS))) {
-            if (!KEYS.contains(key)) {
-                throw new SettingsException(at + "." + key + " (" + Origins.of(config, at)
-                        + ") is not a setting. A user has " + KEYS + ", and a name with a dot needs quotes");
-            }
-        }
+        String at = checked.entry(SettingTable.USERS, "user", name, KEYS);
         return new User(
                 right(checked.choice(new Setting.Choice(at + ".right", RIGHTS))),
                 tokens(new Setting.Texts(at + ".tokens", "hashes as \"akkord token\" prints them, not the tokens")),

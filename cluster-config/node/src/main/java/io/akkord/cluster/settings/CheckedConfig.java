@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.Redaction;
+import io.akkord.core.access.Users;
 import io.akkord.execution.checkpoint.StoreLocation;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -224,5 +225,22 @@ final class CheckedConfig {
         } catch (NumberFormatException e) {
             throw new ConfigException.BadValue(value.origin(), "", "not a whole number: " + text, e);
         }
+    }
+
+    /** Checks the name and the keys of one user or pool, and returns its path. */
+    String entry(Setting section, String kind, String name, List<String> keys) {
+        String at = section.path() + "." + ConfigUtil.joinPath(name);
+        if (!name.matches(Users.NAME)) {
+            throw new SettingsException(at + " (" + Origins.of(config, at)
+                    + ") is not a valid " + kind + " name; allowed: at most 64 letters, digits and _ . @ -,"
+                    + " a letter or digit first");
+        }
+        for (String key : names(new Setting.Text(at, "{ " + keys.get(0) + " = ... } and further keys of " + keys))) {
+            if (!keys.contains(key)) {
+                throw new SettingsException(at + "." + key + " (" + Origins.of(config, at) + ") is not a setting. A "
+                        + kind + " has " + keys + ", and a name with a dot needs quotes");
+            }
+        }
+        return at;
     }
 }

@@ -131,6 +131,11 @@ public final class SettingTable {
     static final Text HTTP_PORT = new Text("akkord.http.port", "off, or 0 to 65,535");
     static final Text HTTP_HOST = new Text("akkord.http.host", ADDRESS);
 
+    static final Count QUEUED_GRAPHS_LIMIT = count("coordinator.queued-graphs-limit", 1, 100_000_000);
+    static final Switch REQUIRE_POOLS = new Switch("akkord.coordinator.require-pools");
+    static final Text POOLS =
+            new Text("akkord.pools", "pool names, each with any of weight, reserved-slots, ordering and users");
+
     static final Text USERS = new Text("akkord.access.users", "user names, each with a role in the key right");
     static final Choice UNNAMED =
             new Choice("akkord.access.unnamed", List.of("auto", "none", "viewer", "submitter", "operator"));
@@ -158,6 +163,7 @@ public final class SettingTable {
             ALLOW_CODE,
             CODE_CHANGED,
             FILES_ALLOW,
+            POOLS,
             LEASE,
             ADOPTION_GRACE,
             WINDOW,
@@ -170,6 +176,8 @@ public final class SettingTable {
             CLIENT_LEASE,
             LOCK_LEASE,
             SNAPSHOT_EVERY,
+            QUEUED_GRAPHS_LIMIT,
+            REQUIRE_POOLS,
             SLOTS,
             STEP_THREADS,
             RESOURCES,
@@ -228,7 +236,8 @@ public final class SettingTable {
             HTTP_HOST);
 
     /** Sections below which any key may stand. */
-    static final List<String> OPEN_SECTIONS = List.of(RESOURCES.path(), USERS.path(), "akkord.dispatchers");
+    static final List<String> OPEN_SECTIONS =
+            List.of(RESOURCES.path(), USERS.path(), POOLS.path(), "akkord.dispatchers");
 
     /** Read by collections and the log, which know no configuration, from Java's system properties; these are a part of ours, too. */
     static final List<String> SYSTEM_PROPERTIES =

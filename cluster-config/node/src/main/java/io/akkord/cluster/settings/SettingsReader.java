@@ -240,6 +240,7 @@ public final class SettingsReader {
     }
 
     private NodeSettings.Coordinator coordinator() {
+        PoolSettings pools = new PoolSettings(config);
         return new NodeSettings.Coordinator(
                 checked.time(SettingTable.LEASE),
                 checked.time(SettingTable.ADOPTION_GRACE),
@@ -256,7 +257,9 @@ public final class SettingsReader {
                 checked.time(SettingTable.LOCK_LEASE),
                 checked.count(SettingTable.SNAPSHOT_EVERY),
                 checked.count(SettingTable.KEEP_EVENTS),
-                retention());
+                retention(),
+                pools.pools(),
+                pools.admission());
     }
 
     private NodeSettings.Worker worker() {
@@ -287,7 +290,7 @@ public final class SettingsReader {
                 checked.on(SettingTable.CAPTURE_OUTPUT));
     }
 
-    private static GraphOrdering graphOrdering(String name) {
+    static GraphOrdering graphOrdering(String name) {
         return GraphOrdering.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 

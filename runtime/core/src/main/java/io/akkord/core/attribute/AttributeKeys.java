@@ -28,6 +28,9 @@ public final class AttributeKeys {
     /** A request was refused because of the surroundings, such as a full disk, so the same request may succeed later. */
     public static final Key<Boolean> TEMPORARY = flag("temporary");
 
+    /** A submission was refused because too many graphs are queued, so its client waits and sends it again. */
+    public static final Key<Boolean> QUEUE_FULL = flag("queue-full");
+
     /** The time of a passivated schedule before its next one. If this is in the future, the clock has been set back. */
     public static final Key<Instant> PREVIOUS_DUE = new Key<>("previous-due", Instant::parse);
 

@@ -3,8 +3,10 @@ package io.akkord.core.protocol;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
+import io.akkord.api.internal.Added;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What the supervisor of a graph understands. Commands travel inside of {@link GatewayCommand}, so they name their kind. */
 public sealed interface GraphCommand {
@@ -38,6 +40,8 @@ public sealed interface GraphCommand {
      *
      * @param parts how many there are
      * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
+     * @param inheritedPool present if the graph belongs to work that the cluster has admitted, such as a parent or a schedule. It is
+     *     the pool that was chosen for that work, or an empty text.
      */
     record SubmitGraph(
             int parts,
@@ -46,8 +50,20 @@ public sealed interface GraphCommand {
             boolean open,
             long life,
             byte[] lastPart,
-            Recipient<ClientReply> replyTo)
-            implements GraphCommand, OfClient {}
+            Recipient<ClientReply> replyTo,
+            @Added Optional<String> inheritedPool)
+            implements GraphCommand, OfClient {
+        public SubmitGraph(
+                int parts,
+                long digest,
+                GraphOptions options,
+                boolean open,
+                long life,
+                byte[] lastPart,
+                Recipient<ClientReply> replyTo) {
+            this(parts, digest, options, open, life, lastPart, replyTo, Optional.empty());
+        }
+    }
 
     /** From a client: the last part of an extension. Answer as for {@link SubmitGraph}. */
     record ExtendGraph(long sequence, int parts, long digest, byte[] lastPart, Recipient<ClientReply> replyTo)

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.ValueComparison;
@@ -82,8 +83,15 @@ final class Submission {
         if (state.isEnded()) {
             return refusal("the graph was cancelled before it was complete; submit under another name");
         }
+        Optional<GraphEvent.SharingSet> sharing = GraphEvent.SharingSet.after(options, wallMillis);
+        if (sharing.isPresent() && !recorder.supports(ClusterFeature.ALLOCATION)) {
+            return new SubmissionReply.Refused(ClusterFeature.ALLOCATION.refusal("a pool or a priority"));
+        }
         SubmissionReply reply =
                 close(0, parts, digest, new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life));
+        if (state.isSubmitted()) {
+            sharing.ifPresent(recorder::record);
+        }
         if (state.hasLostEvents() && life == 0) {
             // It was lost as a whole, and has the tokens that it had.
             endIfRenumbered(wallMillis);

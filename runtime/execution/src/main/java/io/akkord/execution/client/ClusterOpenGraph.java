@@ -2,7 +2,6 @@ package io.akkord.execution.client;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
-import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
@@ -47,7 +46,7 @@ final class ClusterOpenGraph implements OpenGraph {
     private final PendingCalls calls;
     private final GraphId id;
     private final long life;
-    private final GraphOptions options;
+    private final SubmissionTerms terms;
     private final GraphCompiler compiler;
     private final Consumer<Task<?>> check;
     private long extensions;
@@ -65,7 +64,7 @@ final class ClusterOpenGraph implements OpenGraph {
             GraphCompiler compiler,
             GraphId id,
             long life,
-            GraphOptions options,
+            SubmissionTerms terms,
             Consumer<Task<?>> check) {
         this.check = check;
         this.gateway = gateway;
@@ -74,7 +73,7 @@ final class ClusterOpenGraph implements OpenGraph {
         this.calls = calls;
         this.id = id;
         this.life = life;
-        this.options = options;
+        this.terms = terms;
         this.compiler = compiler;
     }
 
@@ -125,7 +124,7 @@ final class ClusterOpenGraph implements OpenGraph {
 
     /** Nothing tells a program that repeats its calls after a crash from one that means new calls, so both are told what will happen. */
     private void warnIfCalledBefore(String name) {
-        if (options.id().isPresent()
+        if (terms.options().id().isPresent()
                 && gateway.finish(tasks.status(name + "@1").handle((firstCall, unknown) -> unknown == null))) {
             Notice.give("The stateful object " + name + " of graph " + id
                     + " has been called before. Calls are identified by their position, so new calls"
@@ -156,9 +155,7 @@ final class ClusterOpenGraph implements OpenGraph {
         if (sequence > 0) {
             return (part, client) -> new GraphCommand.ExtendGraph(sequence, parts, encoded.digest(), part, client);
         }
-        GraphOptions journaled = options.withoutId();
-        return (part, client) ->
-                new GraphCommand.SubmitGraph(parts, encoded.digest(), journaled, true, life, part, client);
+        return terms.closing(encoded, true, life);
     }
 
     @Override

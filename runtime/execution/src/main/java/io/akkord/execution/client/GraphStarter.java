@@ -178,6 +178,7 @@ final class GraphStarter {
             Purpose purpose,
             int highestVersion) {
         GraphId id = asked(names.of(options, prefixOf(graph)));
+        SubmissionTerms terms = SubmissionTerms.of(gateway, options);
         if (options.id().isPresent()) {
             wake(id);
         } else if (gateway.gateways().isAlone()) {
@@ -185,17 +186,13 @@ final class GraphStarter {
         }
         ValueEncoder encoder = encoderOf(id, highestVersion);
         GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
-        GraphOptions journaled = options.withoutId();
+
         long life = incarnationOf(id);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
         CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
             Submitter.Encoded encoded = Submitter.Encoded.of(labelled(traced));
-            CompletionStage<GraphStatus> sent = submitter.send(
-                    id.value(),
-                    0,
-                    encoded,
-                    (last, client) -> new GraphCommand.SubmitGraph(
-                            encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+            CompletionStage<GraphStatus> sent =
+                    submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life));
             early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
             return sent;
         });
@@ -287,7 +284,15 @@ final class GraphStarter {
         GraphCompiler compiler = new GraphCompiler(
                 encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
         return new ClusterOpenGraph(
-                gateway, fetcher, submitter, calls, compiler, id, incarnationOf(id), options, check);
+                gateway,
+                fetcher,
+                submitter,
+                calls,
+                compiler,
+                id,
+                incarnationOf(id),
+                SubmissionTerms.of(gateway, options),
+                check);
     }
 
     /** A graph that is opened again must be given the tasks that it was given before. */

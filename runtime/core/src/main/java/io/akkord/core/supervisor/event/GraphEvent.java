@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.event;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
+import io.akkord.api.Sharing;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.DropCause;
 import io.akkord.core.await.Given;
@@ -67,7 +68,12 @@ public sealed interface GraphEvent {
      * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
      */
     record GraphSubmitted(int parts, long digest, GraphOptions options, boolean open, long wallMillis, long life)
-            implements GraphEvent {}
+            implements GraphEvent {
+        /** The pool and the priority are left to {@link SharingSet}, because the stored form has no place for them. */
+        public GraphSubmitted {
+            options = options.withSharing(Sharing.NONE.withWeight(options.weight()));
+        }
+    }
 
     /** All parts of an extension have arrived; its tasks are dispatched after this. */
     record GraphExtended(long sequence, int parts, long digest) implements GraphEvent {}
@@ -284,6 +290,41 @@ public sealed interface GraphEvent {
     record GraphUnpaused(String by, long wallMillis) implements GraphEvent {
         public GraphUnpaused {
             by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /**
+     * The graph has this pool, priority and weight from now on.
+     *
+     * @param pool empty for the pool of its owner
+     * @param by empty if the values came with the submission
+     */
+    record SharingSet(String pool, int priority, int weight, String by, long wallMillis) implements GraphEvent {
+        public SharingSet {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+
+        public static SharingSet of(Sharing values, String by, long wallMillis) {
+            return new SharingSet(
+                    values.pool().orElse(""),
+                    values.priority().orElse(0),
+                    values.weight().orElse(1),
+                    by,
+                    wallMillis);
+        }
+
+        /** Returns the event that must follow a submission with these options. */
+        public static Optional<SharingSet> after(GraphOptions options, long wallMillis) {
+            return options.pool().isPresent() || options.priority().isPresent()
+                    ? Optional.of(of(Sharing.of(options), "", wallMillis))
+                    : Optional.empty();
+        }
+
+        public GraphOptions applyTo(GraphOptions options) {
+            return options.withSharing(new Sharing(
+                    Optional.of(pool).filter(name -> !name.isEmpty()),
+                    Optional.of(priority).filter(value -> value != 0),
+                    Optional.of(weight)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.host;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -42,6 +43,15 @@ public interface SupervisorHost {
 
     default FreeSpace space() {
         return FreeSpace.UNLIMITED;
+    }
+
+    default AdmissionPolicy admission() {
+        return AdmissionPolicy.OPEN;
+    }
+
+    /** Returns how many graphs of the whole cluster were waiting for a slot a moment ago. */
+    default long queuedGraphs() {
+        return 0;
     }
 
     default Resumption resumption() {

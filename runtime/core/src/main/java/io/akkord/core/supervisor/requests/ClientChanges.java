@@ -38,6 +38,7 @@ final class ClientChanges {
     /** Returns false for any other command. */
     boolean take(GraphCommand command) {
         return refusesForSpace(command)
+                || refusesAdmission(command)
                 || submission(command)
                 || change(command)
                 || pausing(command)
@@ -61,6 +62,15 @@ final class ClientChanges {
                                     space.refusal(), Attributes.NONE.with(AttributeKeys.TEMPORARY, true)));
         }
         return refuses;
+    }
+
+    private boolean refusesAdmission(GraphCommand command) {
+        if (!(command instanceof GraphCommand.SubmitGraph submit)) {
+            return false;
+        }
+        Optional<ClientReply> refusal = new Admission(graph).refusal(submit);
+        refusal.ifPresent(reply -> graph.host().reply(submit.replyTo(), reply));
+        return refusal.isPresent();
     }
 
     private boolean submission(GraphCommand command) {

@@ -43,6 +43,7 @@ public record NextRun(GraphSegment tasks, WaitTable signals, ExposedValues expos
         }
         events.add(new GraphEvent.GraphSubmitted(
                 parts.size(), SegmentCodec.digest(encoded), present.options(), false, wallMillis, lifeAfter(present)));
+        GraphEvent.SharingSet.after(present.options(), wallMillis).ifPresent(events::add);
         return events;
     }
 

@@ -118,6 +118,7 @@ final class EventAppliers {
         on(ClusterFeature.CLEAN_UP, GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
         on(ClusterFeature.PAUSE, GraphEvent.GraphPaused.class, lifecycle::paused);
         on(ClusterFeature.PAUSE, GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
+        on(ClusterFeature.ALLOCATION, GraphEvent.SharingSet.class, lifecycle::sharingSet);
         on(
                 ClusterFeature.PAUSE,
                 GraphEvent.RetriesExpedited.class,

@@ -116,12 +116,12 @@ public interface GraphView extends Vertices {
 
     /** The pool that was chosen for the graph. Without one, it belongs to the pool of its owner. */
     default Optional<String> pool() {
-        return Optional.empty();
+        return isSubmitted() ? options().pool() : Optional.empty();
     }
 
     /** The graph's rank within its pool, where higher values run first. */
     default int priority() {
-        return 0;
+        return isSubmitted() ? options().priority().orElse(0) : 0;
     }
 
     /** The graph's share among those of its pool and priority. */

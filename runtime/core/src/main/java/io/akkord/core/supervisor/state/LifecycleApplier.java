@@ -40,6 +40,10 @@ final class LifecycleApplier {
                 + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; akkord resume continues it";
     }
 
+    void sharingSet(GraphEvent.SharingSet set) {
+        truth.options = set.applyTo(truth.options());
+    }
+
     void unpaused() {
         truth.pause = "";
     }

@@ -12,6 +12,7 @@ import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +40,9 @@ final class SnapshotCodec {
 
     /** Knows no accepted code and no deaths. */
     private static final int OLDEST = 3;
+
+    /** Marks options that a pool and a priority follow. */
+    private static final int WITH_SHARING = 2;
 
     private SnapshotCodec() {}
 
@@ -81,7 +85,8 @@ final class SnapshotCodec {
 
     private static void options(PackedWriter out, GraphTruth truth) {
         GraphOptions options = truth.options;
-        out.oneByte(options == null ? 0 : 1);
+        boolean hasSharing = truth.pool().isPresent() || truth.priority() != 0;
+        out.oneByte(hasSharing ? WITH_SHARING : (options == null ? 0 : 1));
         if (options != null) {
             out.oneByte(options.sharding().ordinal())
                     .oneByte(options.ordering().ordinal())
@@ -91,6 +96,9 @@ final class SnapshotCodec {
                     .signed(options.seed())
                     .unsigned(options.weight())
                     .fixedLong(Double.doubleToLongBits(options.speculation()));
+        }
+        if (hasSharing) {
+            out.text(truth.pool().orElse("")).signed(truth.priority());
         }
     }
 
@@ -203,7 +211,8 @@ final class SnapshotCodec {
     }
 
     private static void options(PackedReader in, GraphTruth truth) {
-        if (in.oneByte() == 1) {
+        int form = in.oneByte();
+        if (form != 0) {
             truth.options = new GraphOptions(
                     Optional.empty(),
                     ShardingStrategy.values()[in.oneByte()],
@@ -214,6 +223,10 @@ final class SnapshotCodec {
                     in.signed(),
                     in.unsignedInt(),
                     Double.longBitsToDouble(in.fixedLong()));
+        }
+        if (form == WITH_SHARING) {
+            truth.options = new GraphEvent.SharingSet(in.text(), (int) in.signed(), truth.weight(), "", 0)
+                    .applyTo(truth.options());
         }
     }
 

@@ -35,7 +35,17 @@ public final class StatusReport {
                 state.isBegun() || state.isEnded() ? state.epoch() : 0,
                 liveWorkers,
                 message,
-                withRun(withSchedule(attributes(state), state), state));
+                withSharing(withRun(withSchedule(attributes(state), state), state), state));
+    }
+
+    private static Attributes withSharing(Attributes others, GraphView state) {
+        if (!state.isSubmitted()) {
+            return others;
+        }
+        Attributes all =
+                state.pool().map(pool -> others.with(GraphStatus.POOL, pool)).orElse(others);
+        all = state.priority() == 0 ? all : all.with(GraphStatus.PRIORITY, state.priority());
+        return state.weight() == 1 ? all : all.with(GraphStatus.WEIGHT, state.weight());
     }
 
     private static Attributes withRun(Attributes others, GraphView state) {

@@ -1,0 +1,72 @@
+package io.akkord.core.supervisor.requests;
+
+import io.akkord.api.Attributes;
+import io.akkord.api.StandingGraphs;
+import io.akkord.core.access.Users;
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.graph.Provenance;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.host.GraphContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the coordinator's admission policy to one graph. */
+record Admission(GraphContext graph) {
+    /** A name that has its graph is never refused here, because submitting it again changes nothing. */
+    Optional<ClientReply> refusal(GraphCommand.SubmitGraph submit) {
+        if (graph.state().isSubmitted()) {
+            return Optional.empty();
+        }
+        return submit.options()
+                .pool()
+                .filter(pool -> !pool.equals(submit.inheritedPool().orElse(""))
+                        && !graph.host().admission().isOpenToAll(pool, users()))
+                .flatMap(pool -> refusalOfPool(pool, submit))
+                .or(() -> isExempt(submit) ? Optional.empty() : refusalOfQueue());
+    }
+
+    /** The owner is in the tasks, and parts that do not fit together are left for the scheduler to refuse. */
+    private Optional<ClientReply> refusalOfPool(String pool, GraphCommand.SubmitGraph submit) {
+        List<byte[]> parts = new ArrayList<>();
+        graph.state().submission().parts().stream()
+                .limit(Math.max(0, submit.parts() - 1))
+                .forEach(parts::add);
+        parts.add(submit.lastPart());
+        byte[] tasks = SegmentCodec.join(parts);
+        if (SegmentCodec.digest(tasks) != submit.digest()) {
+            return Optional.empty();
+        }
+        try {
+            return refusalOfPool(pool, SegmentCodec.decode(tasks).program().provenance())
+                    .map(ClientReply.Refused::new);
+        } catch (IllegalArgumentException malformed) {
+            return Optional.of(new ClientReply.Refused("the graph is malformed: " + malformed.getMessage()));
+        }
+    }
+
+    Optional<String> refusalOfPool(String pool, Optional<Provenance> client) {
+        return graph.host().admission().refusal(pool, client, users());
+    }
+
+    private Users users() {
+        return graph.host().settings().users();
+    }
+
+    private boolean isExempt(GraphCommand.SubmitGraph submit) {
+        String id = graph.id().value();
+        return submit.inheritedPool().isPresent()
+                || StandingGraphs.isScattered(id)
+                || StandingGraphs.streamOf(id).isPresent();
+    }
+
+    private Optional<ClientReply> refusalOfQueue() {
+        return graph.host()
+                .admission()
+                .refusalOfQueue(graph.host().queuedGraphs())
+                .map(why -> new ClientReply.Refused(
+                        why, Attributes.NONE.with(AttributeKeys.TEMPORARY, true).with(AttributeKeys.QUEUE_FULL, true)));
+    }
+}
