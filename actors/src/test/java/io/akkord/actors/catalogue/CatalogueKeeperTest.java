@@ -24,6 +24,7 @@ import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -84,7 +85,11 @@ class CatalogueKeeperTest {
         journal.clearAll();
         client = kit.createTestProbe();
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
+                TestNode.storage(directory),
+                settings(),
+                new ClusterLoad(),
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
     }
 
     private NodeSettings.Coordinator settings() {
@@ -98,7 +103,11 @@ class CatalogueKeeperTest {
     private void restart() {
         kit.stop(catalogue, PATIENCE);
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
+                TestNode.storage(directory),
+                settings(),
+                new ClusterLoad(),
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
     }
 
     private CatalogueReply enter(String graph) {
@@ -172,7 +181,11 @@ class CatalogueKeeperTest {
         kit.stop(catalogue, PATIENCE);
         journal.failNextRead(ID, new IllegalStateException("the disk is on fire"));
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
+                TestNode.storage(directory),
+                settings(),
+                new ClusterLoad(),
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
         CatalogueReply reply = client.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
             catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
             return client.expectMessageClass(CatalogueReply.Unusable.class, Duration.ofMillis(50));
@@ -195,7 +208,11 @@ class CatalogueKeeperTest {
         kit.stop(catalogue, PATIENCE);
         HighWaterMark.delete(marks(), ID);
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
+                TestNode.storage(directory),
+                settings(),
+                new ClusterLoad(),
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
         assertThat(List.of(enter("c"), list()))
                 .allSatisfy(reply -> assertThat(((CatalogueReply.Unusable) reply).message())
                         .contains("damaged at event 4")
@@ -240,6 +257,7 @@ class CatalogueKeeperTest {
                         here.limits(),
                         here.bytesPerSecond()),
                 settings(),
+                new ClusterLoad(),
                 AbandonedGraphs.thatGoOn(),
                 new EmptyIndex()));
     }
@@ -319,6 +337,9 @@ class CatalogueKeeperTest {
                 new CatalogueCommand.WakeLater("a", 1),
                 new CatalogueCommand.GraphGone("a"),
                 new CatalogueCommand.GraphStays("a"),
+                new CatalogueCommand.ClaimSlots(RemoteMessages.claim(), ActorRecipient.of(client.ref())),
+                new CatalogueCommand.QueueGraph(RemoteMessages.claim(), 1),
+                new CatalogueCommand.ReleaseSlots("a"),
                 new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())),
                 new CatalogueCommand.AdmitGraph("a", "ada", Quota.NONE, ActorRecipient.of(client.ref())),
                 new CatalogueCommand.ReportUsage(

@@ -13,6 +13,7 @@ import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ class BacklogTest {
         ActorRef<CatalogueCommand> catalogue = kit.spawn(CatalogueKeeper.create(
                 TestNode.storage(directory),
                 TestSettings.in(directory).get().coordinator(),
+                new ClusterLoad(),
                 AbandonedGraphs.thatGoOn(),
                 new EmptyIndex()));
         for (int i = 0; i < MANY; i++) {

@@ -16,7 +16,7 @@ import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadReport;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.LeaseReply;
@@ -340,7 +340,7 @@ class WorkerDirectoryTest {
                         new DirectoryCommand.Leave("w-1"),
                         new DirectoryCommand.FoundDead(List.of()),
                         new DirectoryCommand.Stuck("w-1", 1, List.of()),
-                        new DirectoryCommand.Occupied("w-1", 1, Load.NONE),
+                        new DirectoryCommand.Occupied("w-1", 1, LoadReport.NONE),
                         new DirectoryCommand.AskToLeave(
                                 "w-1",
                                 ActorRecipient.of(

@@ -10,6 +10,14 @@ import io.akkord.api.Schedule;
 import io.akkord.api.TaskStatus;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Quota;
+import io.akkord.core.allocation.Allocation;
+import io.akkord.core.allocation.Entitlement;
+import io.akkord.core.allocation.Holding;
+import io.akkord.core.allocation.SlotClaim;
+import io.akkord.core.allocation.SlotGrant;
+import io.akkord.core.allocation.SlotShape;
+import io.akkord.core.allocation.SlotUsage;
+import io.akkord.core.allocation.Want;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Reply;
@@ -19,7 +27,9 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.Footprint;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadReport;
 import io.akkord.core.message.Failure;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
@@ -148,6 +158,11 @@ public final class RemoteMessages {
                         "g-1", "ada", new Quota(8, 20, 1L << 33), recipient(refs, "supervisor")),
                 new CatalogueCommand.ReportUsage(usage, recipient(refs, "supervisor")),
                 new CatalogueReply.Admission(Optional.of("too many")),
+                new CatalogueCommand.ClaimSlots(claim(), recipient(refs, "supervisor")),
+                new CatalogueCommand.QueueGraph(claim(), 9),
+                new CatalogueCommand.ReleaseSlots("g-1"),
+                new CatalogueReply.Allocated(
+                        new Allocation(3, 2, true, List.of(new SlotGrant(5, -7, shape())), "waits for a slot", true)),
                 new CatalogueReply.Granted(new Share(6, 4)));
     }
 
@@ -309,7 +324,11 @@ public final class RemoteMessages {
                 new DirectoryCommand.Register(worker("w-1"), 5, lease),
                 new DirectoryCommand.Heartbeat("w-1", 77, -5, lease),
                 new DirectoryCommand.Announce("w-1", 7),
-                new DirectoryCommand.Occupied("w-1", 7, Load.NONE.plus(new Footprint(true, Map.of("gpu", 2)), 3)),
+                new DirectoryCommand.Occupied(
+                        "w-1",
+                        7,
+                        new LoadReport(
+                                Load.NONE.plus(new Footprint(true, Map.of("gpu", 2)), 3), 1, GraphOrdering.FIFO)),
                 new DirectoryCommand.Stuck(
                         "w-1",
                         7,
@@ -341,5 +360,26 @@ public final class RemoteMessages {
 
     private static <T> Recipient<T> recipient(Function<String, ActorRef<?>> refs, String name) {
         return ActorRecipient.of(ref(refs, name));
+    }
+
+    private static SlotShape shape() {
+        return new SlotShape(
+                new Footprint(false, Map.of("gpu", 2)), Optional.of("licensed"), SlotShape.ANY, Set.of(11L));
+    }
+
+    public static SlotClaim claim() {
+        return new SlotClaim(
+                "g-1",
+                new Entitlement("ada", 4, "reports", -1, true, 3, 1_700_000_000_000L),
+                new SlotUsage(
+                        List.of(Holding.of(-7, shape().footprint(), 500)),
+                        1,
+                        List.of(new Want(shape(), 12, 40, 4_000, 2)),
+                        false,
+                        8,
+                        48_000),
+                true,
+                3,
+                4);
     }
 }

@@ -12,8 +12,8 @@ public record Holding(long worker, int slots, Map<String, Long> resources) {
     }
 
     public Holding plus(Footprint footprint, int size) {
-        Map<String, Long> sum = footprint.resources().isEmpty() ? resources : new TreeMap<>(resources);
-        footprint.resources().forEach((name, amount) -> sum.merge(name, (long) amount * size, Long::sum));
+        Map<String, Long> sum = footprint.namedResources().isEmpty() ? resources : new TreeMap<>(resources);
+        footprint.namedResources().forEach((name, amount) -> sum.merge(name, (long) amount * size, Long::sum));
         return new Holding(worker, slots + footprint.slots() * size, sum);
     }
 }

@@ -64,7 +64,7 @@ record QueuePosition(String reason, boolean isFarBack) {
     private static String need(SlotShape shape) {
         StringBuilder text = new StringBuilder(
                 shape.footprint().slots() > 1 ? shape.footprint().slots() + " slots" : "a slot");
-        shape.footprint().resources().forEach((name, amount) -> text.append(" and " + amount + " of " + name));
+        shape.footprint().namedResources().forEach((name, amount) -> text.append(" and " + amount + " of " + name));
         return text
                 + (shape.only() != SlotShape.ANY
                         ? " on its assigned worker"

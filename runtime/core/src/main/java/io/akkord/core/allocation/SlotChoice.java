@@ -37,7 +37,7 @@ final class SlotChoice {
             }
             if (isSingle(line) || line.reserve(worker.key, now)) {
                 lines.removeIf(other -> lacking.isEmpty()
-                        || lacking.stream().anyMatch(footprint(other).resources()::containsKey));
+                        || lacking.stream().anyMatch(footprint(other).namedResources()::containsKey));
             }
         }
         return null;
@@ -69,7 +69,7 @@ final class SlotChoice {
     }
 
     private static List<String> lackingResources(Line line, Capacity.Worker worker) {
-        return footprint(line).resources().entrySet().stream()
+        return footprint(line).namedResources().entrySet().stream()
                 .filter(amount -> !fits(line, amount.getValue(), worker.free(amount.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -85,7 +85,7 @@ final class SlotChoice {
     /** Such a request keeps only fractions from the others, so it may do that on every worker. */
     private static boolean isSingle(Line line) {
         return footprint(line).slots() == 1
-                && footprint(line).resources().values().stream().allMatch(amount -> amount == 1);
+                && footprint(line).namedResources().values().stream().allMatch(amount -> amount == 1);
     }
 
     private static int slots(Line line, Capacity.Worker worker) {

@@ -3,6 +3,7 @@ package io.akkord.core.load;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.liveness.WorkerInfo;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What a task occupies while it runs: slots or a thread for declared steps, and named resources. */
 public record Footprint(boolean step, Map<String, Integer> resources) {
@@ -27,5 +28,15 @@ public record Footprint(boolean step, Map<String, Integer> resources) {
     /** Returns the number of slots that the task occupies. */
     public int slots() {
         return step ? 0 : resources.getOrDefault(TaskOptions.SLOTS, 1);
+    }
+
+    /** Returns the resources without the entry that stands for several slots. */
+    public Map<String, Integer> namedResources() {
+        if (!resources.containsKey(TaskOptions.SLOTS)) {
+            return resources;
+        }
+        Map<String, Integer> named = new TreeMap<>(resources);
+        named.remove(TaskOptions.SLOTS);
+        return named;
     }
 }

@@ -116,13 +116,13 @@ class ClusterLoadTest {
     @Test
     void theTasksOfOtherCoordinatorsTakeSlotsUntilTheWorkerReportsTheirEnd() {
         register(Set.of(), PLAIN);
-        cluster.reported("plain", 1, Load.NONE.plus(Footprint.SLOT, 2));
+        cluster.reported("plain", 1, LoadReport.of(Load.NONE.plus(Footprint.SLOT, 2)));
         waiting("graph", ANY, 1);
 
-        cluster.reported("plain", 77, Load.NONE);
+        cluster.reported("plain", 77, LoadReport.of(Load.NONE));
         assertThat(woken).as("after a report under another registration").isEmpty();
 
-        cluster.reported("plain", 1, Load.NONE);
+        cluster.reported("plain", 1, LoadReport.of(Load.NONE));
         assertThat(woken).containsExactly("graph");
     }
 

@@ -86,7 +86,9 @@ public enum Invariant {
     NOTHING_IS_LEFT,
     /** No worker runs more than it has slots and resources for. */
     SLOTS_ARE_KEPT,
-    /** No slot idles for more than a second while a ready task could use it, except around a fault or by the user's choice of placement. */
+    /** The running tasks of an owner stay within its quota of slots. */
+    QUOTA_IS_KEPT,
+    /** No slot idles for more than a second while a ready task could use it, except around a fault, for a quota or a reservation, or by the user's choice of placement. */
     NO_SLOT_IDLES,
     /** A graph with a ready task is not passed over for a minute beyond its fair share by all workers that could run that task. */
     NO_GRAPH_STARVES,

@@ -2,7 +2,10 @@ package io.akkord.simulation.cluster;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.allocation.Entitlement;
 import io.akkord.core.allocation.Pools;
+import io.akkord.core.allocation.SlotClaim;
+import io.akkord.core.allocation.SlotUsage;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueHost;
@@ -67,6 +70,22 @@ final class SimCatalogue implements CatalogueHost {
     void otherGraphRan(String name) {
         address().tell(new CatalogueCommand.EnterGraph(name, reply -> {}));
         otherGraphEnded(name);
+    }
+
+    /** Two other graphs report whether they wait for slots, which decides whether the cluster is contended. */
+    void otherGraphsWait(boolean wait) {
+        for (String name : List.of("rival-1", "rival-2")) {
+            address()
+                    .tell(new CatalogueCommand.ClaimSlots(
+                            new SlotClaim(
+                                    name,
+                                    new Entitlement(name, 0, name, 0, false, 1, 0),
+                                    new SlotUsage(List.of(), 0, List.of(), wait, 0, 0),
+                                    false,
+                                    0,
+                                    0),
+                            reply -> {}));
+        }
     }
 
     private void otherGraphEnded(String name) {

@@ -106,8 +106,11 @@ public final class SimFaults {
         });
     }
 
-    /** One worker always stays free, so that tasks have somewhere to go. */
+    /** One worker always stays free, so that tasks have somewhere to go. In every second run, the graph also needs grants meanwhile. */
     private void occupy(SimWorker worker) {
+        if (world.plan().seed() % 2 == 1) {
+            world.cluster().catalogue().ifPresent(catalogue -> catalogue.otherGraphsWait(dice.chance(0.7)));
+        }
         if (!worker.isOccupied()
                 && world.liveWorkers().stream()
                                 .filter(each -> !each.isOccupied())

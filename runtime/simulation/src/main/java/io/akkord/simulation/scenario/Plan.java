@@ -102,14 +102,21 @@ public record Plan(
     /** Returns the usual settings, except that a waiting graph is passivated within moments. */
     public SupervisorSettings supervisorSettings(String node, Users users, Pools pools) {
         SupervisorSettings usual = SupervisorSettings.usual(node, settings);
-        if (isSteady()) {
-            return usual;
-        }
-        IdleSupervisorRetention retention = new IdleSupervisorRetention(
-                usual.retention().longest(),
-                isExact() ? Duration.ofNanos(Long.MAX_VALUE) : Duration.ofMillis(seed % 5 * 50));
+        IdleSupervisorRetention retention = isSteady()
+                ? usual.retention()
+                : new IdleSupervisorRetention(
+                        usual.retention().longest(),
+                        isExact() ? Duration.ofNanos(Long.MAX_VALUE) : Duration.ofMillis(seed % 5 * 50));
         return new SupervisorSettings(
-                node, node, 0, settings, compaction(), usual.clientLease(), retention, usual.users(), usual.pools());
+                node,
+                node,
+                0,
+                settings,
+                isSteady() ? usual.compaction() : compaction(),
+                usual.clientLease(),
+                retention,
+                users,
+                pools);
     }
 
     /** In every second schedule a worker freezes because its machine sleeps, whose monotonic clock stands meanwhile. */

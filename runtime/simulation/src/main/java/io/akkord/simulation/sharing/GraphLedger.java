@@ -107,6 +107,10 @@ final class GraphLedger {
         return longestRun / job.options().weight() / SimRandom.MILLI * totalWeight / 1000;
     }
 
+    boolean awaitsLargeTask() {
+        return waiting.values().stream().anyMatch(task -> task.need().isLarge());
+    }
+
     boolean isRunning() {
         return running > 0;
     }

@@ -1,6 +1,7 @@
 package io.akkord.simulation.sharing;
 
 import io.akkord.api.GraphOptions;
+import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphSegment;
@@ -88,6 +89,13 @@ public record Job(String owner, GraphOptions options, List<Step> steps) {
     /** Whether the user has left it to the load where the tasks run. */
     boolean followsLoad() {
         return options.sharding() == ShardingStrategy.LOCALITY || options.sharding() == ShardingStrategy.LEAST_LOADED;
+    }
+
+    int priority() {
+        return options.priority().orElse(0)
+                + (options.ordering() == Ordering.PRIORITY
+                        ? steps.get(0).options().priority()
+                        : 0);
     }
 
     Duration work() {

@@ -24,6 +24,7 @@ final class Ledger implements ClusterObserver {
     private final Set<Need> needs = new LinkedHashSet<>();
     private long events;
     private long retractions;
+    private long passivations;
     private long lastProgress;
 
     Ledger(VirtualTime time) {
@@ -78,6 +79,8 @@ final class Ledger implements ClusterObserver {
             }
         } else if (event instanceof GraphEvent.TasksRetracted retracted) {
             retractions += retracted.tasks().length;
+        } else if (event instanceof GraphEvent.GraphPassivated) {
+            passivations++;
         } else if (event instanceof GraphEvent.GraphCompleted completed) {
             graph(name).ended(completed.outcome(), time.now());
             open.remove(graph(name));
@@ -86,6 +89,10 @@ final class Ledger implements ClusterObserver {
 
     private GraphLedger graph(String name) {
         return Objects.requireNonNull(graphs.get(name));
+    }
+
+    String ownerOf(TaskRow row) {
+        return graph(row.graphId()).job.owner();
     }
 
     List<WorkerLedger> workers() {
@@ -110,6 +117,7 @@ final class Ledger implements ClusterObserver {
                                 Collections.nCopies(worker.spec.slots(), SharingReport.timeOf(worker.joined)).stream())
                         .toList(),
                 retractions,
+                passivations,
                 events,
                 messages);
     }

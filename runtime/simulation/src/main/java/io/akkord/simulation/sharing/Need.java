@@ -16,13 +16,21 @@ record Need(Optional<String> label, Map<String, Integer> resources) {
 
     /** Whether such a task could begin on a worker beside the running ones. */
     boolean fits(WorkerSpec worker, List<TaskRow> running) {
-        return running.size() < worker.slots()
+        return free(TaskOptions.SLOTS, worker, running) > 0
                 && label.map(worker.labels()::contains).orElse(true)
                 && resources.entrySet().stream()
                         .allMatch(wanted -> wanted.getValue() <= free(wanted.getKey(), worker, running));
     }
 
+    boolean isLarge() {
+        return resources.values().stream().anyMatch(amount -> amount > 1);
+    }
+
     private static int free(String resource, WorkerSpec worker, List<TaskRow> running) {
+        if (resource.equals(TaskOptions.SLOTS)) {
+            return worker.slots()
+                    - running.stream().mapToInt(row -> row.options().slots()).sum();
+        }
         return worker.resources().getOrDefault(resource, 0)
                 - running.stream()
                         .mapToInt(row -> row.options().resources().getOrDefault(resource, 0))

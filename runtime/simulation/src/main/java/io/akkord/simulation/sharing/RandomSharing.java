@@ -5,12 +5,15 @@ import io.akkord.api.Ordering;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.allocation.Pool;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.GraphShape;
 import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.scenario.WorkerSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +22,10 @@ public final class RandomSharing {
 
     private static final String LABEL = "licensed";
     private static final String RESOURCE = "gpu";
+
+    /** Some of this many graphs are passivated while they wait. */
+    private static final int PASSIVATED_QUEUE = 130;
+
     private static final List<TaskOptions> KINDS = List.of(
             TaskOptions.DEFAULT,
             TaskOptions.DEFAULT,
@@ -57,6 +64,7 @@ public final class RandomSharing {
                         Duration.ofNanos(dice.oneOf(50, 500, 2_000) * SimRandom.MICRO),
                         Duration.ofMillis(dice.oneOf(1, 3, 10)))
                 .submit(Arrival.spread(jobs, period, dice));
+        configure(scenario, period);
         changeWorkers(scenario, period);
         injectFaults(scenario, period);
         return scenario;
@@ -86,10 +94,32 @@ public final class RandomSharing {
     }
 
     private GraphOptions graphOptions() {
-        GraphOptions usual = GraphOptions.DEFAULT.withWeight(dice.oneOf(1, 1, 3, 10));
+        GraphOptions usual =
+                GraphOptions.DEFAULT.withWeight(dice.oneOf(1, 1, 3, 10)).withPriority(dice.oneOf(0, 0, 0, 1));
         return dice.chance(0.7)
                 ? usual
                 : usual.withSharding(dice.oneOf(ShardingStrategy.values())).withOrdering(dice.oneOf(Ordering.values()));
+    }
+
+    private void configure(SharingScenario scenario, Duration period) {
+        int largest = scenario.workers.get(0).slots();
+        if (dice.chance(0.3)) {
+            scenario.pool("ada", new Pool(dice.oneOf(1, 3), 0, Optional.of(dice.oneOf(GraphOrdering.values()))));
+        }
+        if (dice.chance(0.2)) {
+            scenario.quota("ben", dice.between(1, 3));
+        }
+        if (dice.chance(0.15)) {
+            scenario.pool("cleo", new Pool(1, 1, Optional.empty()));
+        } else if (dice.chance(0.15)) {
+            scenario.submit(Arrival.within(period, dice), job().withTasks(task -> task.withSlots(largest)));
+        }
+        if (dice.chance(0.05)) {
+            scenario.submit(
+                    Arrival.within(period, dice),
+                    PASSIVATED_QUEUE,
+                    Job.single(Duration.ofMillis(300)).withTasks(any -> dice.oneOf(KINDS)));
+        }
     }
 
     private void changeWorkers(SharingScenario scenario, Duration period) {
@@ -115,6 +145,12 @@ public final class RandomSharing {
                     new Plan.Weather(
                             dice.oneOf(0.0, 0.05), dice.oneOf(0.0, 0.1), 0.1, dice.oneOf(20, 200) * SimRandom.MILLI),
                     Arrival.within(period, dice));
+        }
+        if (dice.chance(0.15)) {
+            scenario.restartCoordinator(
+                    Arrival.within(period, dice),
+                    dice.between(0, scenario.coordinators - 1),
+                    Duration.ofMillis(dice.oneOf(500, 8_000)));
         }
         for (int crashes = dice.oneOf(0, 0, 0, 1, 3); crashes > 0; crashes--) {
             scenario.crashSupervisors(Arrival.within(period, dice), dice.between(0, scenario.coordinators - 1));

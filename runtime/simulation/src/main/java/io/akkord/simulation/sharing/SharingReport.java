@@ -15,7 +15,12 @@ import java.util.PriorityQueue;
  * @param messages all that were given to the network, including heartbeats and acknowledgements
  */
 public record SharingReport(
-        List<Graph> graphs, List<Duration> slotsJoined, long retractions, long journalEvents, long messages) {
+        List<Graph> graphs,
+        List<Duration> slotsJoined,
+        long retractions,
+        long passivations,
+        long journalEvents,
+        long messages) {
 
     /** The body of a task began. */
     public record Start(int task, int worker, Duration at) {}

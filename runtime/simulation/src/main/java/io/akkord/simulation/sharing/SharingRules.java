@@ -17,13 +17,15 @@ final class SharingRules {
 
     private final Ledger ledger;
 
+    private final Entitlements entitlements;
     private long excusedUntil;
     private long nextSecond;
 
     /** The largest total weight of the graphs that were open together. */
     private long mostWeight;
 
-    SharingRules(Ledger ledger) {
+    SharingRules(Ledger ledger, Entitlements entitlements) {
+        this.entitlements = entitlements;
         this.ledger = ledger;
     }
 
@@ -34,9 +36,10 @@ final class SharingRules {
 
     /** Must be called many times a second. */
     void check(long now) {
+        entitlements.look(now, excusedUntil == 0);
         if (now - MOST_IDLE > excusedUntil) {
             ledger.open().stream()
-                    .filter(graph -> graph.job.followsLoad())
+                    .filter(graph -> graph.job.followsLoad() && !entitlements.wasHeldBack(graph, now - MOST_IDLE))
                     .forEach(graph -> checkIdleSlots(graph, now - MOST_IDLE));
         }
         if (now >= nextSecond) {
@@ -48,6 +51,8 @@ final class SharingRules {
                             .sum());
             ledger.open().stream()
                     .filter(graph -> !graph.isRunning() && !graph.waiting().isEmpty())
+                    .filter(graph ->
+                            !entitlements.wasHeldBack(graph, now - MOST_IDLE) && !entitlements.yieldsWithinPool(graph))
                     .forEach(graph -> checkStarvation(graph, now));
             ledger.workers().forEach(WorkerLedger::forgetServed);
             checkProgress(now);

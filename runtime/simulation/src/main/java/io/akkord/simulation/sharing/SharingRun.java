@@ -1,5 +1,6 @@
 package io.akkord.simulation.sharing;
 
+import io.akkord.core.allocation.Pools;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.check.Checks;
 import io.akkord.simulation.cluster.FinalChecks;
@@ -45,7 +46,8 @@ public final class SharingRun implements SeededRun {
         this.plan = scenario.plan();
         this.cluster = new SimCluster(plan, new SimRandom(plan.seed()), options);
         this.ledger = new Ledger(cluster.time());
-        this.rules = new SharingRules(ledger);
+        this.rules = new SharingRules(ledger, new Entitlements(scenario, ledger));
+        cluster.configure(new Pools(scenario.pools), scenario.users());
         cluster.observeBy(ledger);
     }
 
@@ -120,6 +122,12 @@ public final class SharingRun implements SeededRun {
                 .filter(world -> world.home() == coordinator && !world.hasEnded())
                 .forEach(World::killSupervisor);
         rules.excuseUntil(time().now() + RESTART);
+    }
+
+    void restartCoordinator(int coordinator, long outageNanos) {
+        cluster.killCoordinator(coordinator);
+        time().after(outageNanos, () -> cluster.startCoordinator(coordinator));
+        rules.excuseUntil(time().now() + outageNanos + RECOVERY);
     }
 
     SharingReport report() {

@@ -1,6 +1,11 @@
 package io.akkord.simulation.sharing;
 
 import io.akkord.api.GraphOptions;
+import io.akkord.core.access.Quota;
+import io.akkord.core.access.Right;
+import io.akkord.core.access.User;
+import io.akkord.core.access.Users;
+import io.akkord.core.allocation.Pool;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.scenario.ClusterSpec;
@@ -11,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +34,8 @@ public final class SharingScenario {
 
     final List<WorkerSpec> workers;
     final List<Incident> incidents = new ArrayList<>();
+    final Map<String, Pool> pools = new TreeMap<>();
+    final Map<String, Integer> quotas = new TreeMap<>();
     int coordinators = 1;
     private ClusterSpec cluster;
     private long seed = 1;
@@ -50,6 +59,17 @@ public final class SharingScenario {
     /** The graphs go to the coordinators in turn. */
     public SharingScenario coordinators(int count) {
         coordinators = count;
+        return this;
+    }
+
+    /** Configures the pool of an owner. */
+    public SharingScenario pool(String owner, Pool settings) {
+        pools.put(owner, settings);
+        return this;
+    }
+
+    public SharingScenario quota(String owner, int slots) {
+        quotas.put(owner, slots);
         return this;
     }
 
@@ -108,6 +128,11 @@ public final class SharingScenario {
         return add(at, run -> run.kill(worker));
     }
 
+    /** Kills a coordinator, and starts its successor after an outage. Number 0 has the allocator. */
+    public SharingScenario restartCoordinator(Duration at, int coordinator, Duration outage) {
+        return add(at, run -> run.restartCoordinator(coordinator, outage.toNanos()));
+    }
+
     /** Lets the supervisors of all unfinished graphs on a coordinator crash. */
     public SharingScenario crashSupervisors(Duration at, int coordinator) {
         return add(at, run -> run.crashSupervisors(coordinator));
@@ -128,6 +153,13 @@ public final class SharingScenario {
         SharingRun run = new SharingRun(this, options);
         run.run();
         return run.report();
+    }
+
+    Users users() {
+        Map<String, User> users = new TreeMap<>();
+        quotas.forEach(
+                (owner, slots) -> users.put(owner, new User(Right.SUBMITTER, List.of(), new Quota(slots, 0, 0))));
+        return new Users(users, Right.OPERATOR);
     }
 
     Plan plan() {

@@ -61,6 +61,15 @@ final class WorkerLedger {
         isRetired = true;
     }
 
+    int freeSlots() {
+        return isRetired
+                ? 0
+                : spec.slots()
+                        - running.stream()
+                                .mapToInt(row -> row.options().slots())
+                                .sum();
+    }
+
     boolean suits(Need need) {
         return !isRetired && need.fits(spec, List.of());
     }

@@ -1,8 +1,11 @@
 package io.akkord.simulation.mutant;
 
+import io.akkord.core.allocation.SlotClaim;
+import io.akkord.core.allocation.SlotUsage;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import io.akkord.simulation.engine.SimRandom;
@@ -25,6 +28,21 @@ final class SharingMutants {
                 new Mutant("silent-backlog", "a worker never reports its stalled tasks", SilentBacklog::new, true),
                 new Mutant(
                         "false-yield", "a worker says that it gives tasks back, and runs them", FalseYield::new, true),
+                new Mutant(
+                        "lost-place",
+                        "a queued graph is passivated without a place at the allocator",
+                        LostPlace::new,
+                        true),
+                new Mutant(
+                        "unreleased-slots",
+                        "the allocator never hears that a graph has ended",
+                        UnreleasedSlots::new,
+                        true),
+                new Mutant(
+                        "hidden-holdings",
+                        "supervisors do not report the slots that they use",
+                        HiddenHoldings::new,
+                        true),
                 new Mutant("neglected-graph", "workers never serve one of the graphs", NeglectedGraph::new, true));
     }
 
@@ -84,6 +102,45 @@ final class SharingMutants {
                             wanted,
                             Arrays.stream(wanted).map(task -> 1).toArray())
                     : message;
+        }
+    }
+
+    private static final class LostPlace extends Seams {
+        @Override
+        public CatalogueCommand toCatalogue(CatalogueCommand command) {
+            return command instanceof CatalogueCommand.QueueGraph queued
+                    ? new CatalogueCommand.WakeLater(queued.claim().graph(), queued.wallMillis())
+                    : command;
+        }
+    }
+
+    private static final class UnreleasedSlots extends Seams {
+        @Override
+        public CatalogueCommand toCatalogue(CatalogueCommand command) {
+            return command instanceof CatalogueCommand.ReleaseSlots || command instanceof CatalogueCommand.LeaveGraph
+                    ? new CatalogueCommand.ReleaseSlots("nobody")
+                    : command;
+        }
+    }
+
+    private static final class HiddenHoldings extends Seams {
+        @Override
+        public CatalogueCommand toCatalogue(CatalogueCommand command) {
+            if (!(command instanceof CatalogueCommand.ClaimSlots report)) {
+                return command;
+            }
+            SlotClaim claim = report.claim();
+            SlotUsage usage = new SlotUsage(
+                    List.of(), 0, claim.usage().wants(), claim.usage().waits(), 0, 0);
+            return new CatalogueCommand.ClaimSlots(
+                    new SlotClaim(
+                            claim.graph(),
+                            claim.entitlement(),
+                            usage,
+                            claim.obeys(),
+                            claim.allocator(),
+                            claim.lastGrant()),
+                    report.replyTo());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.requests;
 
 import io.akkord.api.Ordering;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Allocation;
 import io.akkord.core.allocation.Entitlement;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * allocator does not answer, the graph dispatches without grants, unless its owner has a quota of slots.
  */
 public final class SlotClaims {
-    private static final String DEFAULT_POOL = "default";
+
     private static final long SECOND = 1_000_000_000L;
 
     /** A graph that has begun waits this long before it is passivated, since each of its turns would then cost a replay. */
@@ -225,7 +226,7 @@ public final class SlotClaims {
     }
 
     private String pool() {
-        return state.pool().orElseGet(() -> owner().isEmpty() ? DEFAULT_POOL : owner());
+        return state.pool().orElseGet(() -> AdmissionPolicy.ownPool(Summaries.provenance(state)));
     }
 
     private int quota() {

@@ -13,6 +13,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
+import io.akkord.core.load.LoadReport;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -64,7 +65,7 @@ class BalancerTest {
 
     /** Another graph occupies the worker of a task. Returns the requests that this worker then receives. */
     private List<ToWorker.Yield> stall(int task) {
-        cluster.reported(workerOf(task), 1, ONE);
+        cluster.reported(workerOf(task), 1, LoadReport.of(ONE));
         receive(workerOf(task), new ToSupervisor.Backlog(new int[] {task}, attemptOf(task), NONE, Load.NONE, 1));
         return bench.sent(workerOf(task), ToWorker.Yield.class);
     }
@@ -89,7 +90,7 @@ class BalancerTest {
 
     @Test
     void aChainAvoidsTheWorkerThatAnotherGraphOccupies() {
-        cluster.reported("a", 1, ONE);
+        cluster.reported("a", 1, LoadReport.of(ONE));
 
         bench.submit(IntStream.range(0, 20)
                 .mapToObj(task -> task == 0 ? NONE : new int[] {task - 1})
@@ -185,7 +186,7 @@ class BalancerTest {
                 FIRST);
         String home = workerOf(0);
         moveFirstTask();
-        cluster.reported(home, 1, Load.NONE);
+        cluster.reported(home, 1, LoadReport.of(Load.NONE));
 
         bench.complete(workerOf(0), Completions.INLINE, 0);
 
@@ -224,7 +225,7 @@ class BalancerTest {
         submit(TaskOptions.DEFAULT, NONE);
         for (String source : List.of("a", "b")) {
             moveFirstTask();
-            cluster.reported(source, 1, Load.NONE);
+            cluster.reported(source, 1, LoadReport.of(Load.NONE));
         }
 
         assertThat(stall(0)).isEmpty();

@@ -2,9 +2,7 @@ package io.akkord.samples.bench.sharing;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
-import io.akkord.api.Ordering;
 import io.akkord.api.Session;
-import io.akkord.api.Task;
 import io.akkord.samples.bench.Submitters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +10,6 @@ import java.util.concurrent.ExecutionException;
 
 /** Submits an urgent graph behind a queue of one-task graphs of the same owner. */
 final class UrgentCase {
-
-    private static final int PRIORITY = 1_000;
-    private static final int WEIGHT = 10_000;
 
     private UrgentCase() {}
 
@@ -29,19 +24,13 @@ final class UrgentCase {
                     SharedCluster.SLOTS,
                     SharedCluster.SLOTS + queued,
                     number -> session.submit(Sleepers.behindGate(number, ordinaryLog)));
-            GraphHandle<Integer> urgent = submitUrgently(session, Sleepers.behindGate(0, urgentLog));
+            GraphHandle<Integer> urgent =
+                    session.submit(Sleepers.behindGate(0, urgentLog), GraphOptions.DEFAULT.withPriority(1));
             long accepted = System.currentTimeMillis();
             Sleepers.openGateBeside(ordinaryLog);
             urgent.await();
             long began = Starts.read(urgentLog).millis().get(0);
             return Starts.read(ordinaryLog).countIn(new Starts.Period(accepted, began));
         }
-    }
-
-    /** Uses every means by which a client can mark a graph as urgent. */
-    private static GraphHandle<Integer> submitUrgently(Session session, Task<Integer> task) {
-        return session.submit(
-                task.withPriority(PRIORITY),
-                GraphOptions.DEFAULT.withOrdering(Ordering.PRIORITY).withWeight(WEIGHT));
     }
 }
