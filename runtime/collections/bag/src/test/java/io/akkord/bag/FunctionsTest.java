@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.bag.value.Pair;
 import java.io.IOException;
@@ -149,5 +150,23 @@ class FunctionsTest extends InlineBags {
                 .isEqualTo(twice.sample(0.1, 1).toList())
                 .isNotEqualTo(twice.sample(0.1, 2).toList());
         assertThat(session.compute(twice.sample(0.1, 1).partitions())).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aBagSpillsWhatOtherCollectionsLeaveNoRoomForAndGivesTheSameResult() throws InterruptedException {
+        Bag<String> texts = bags.of(List.of(1))
+                .mapPartitions(seed -> new Random(1).longs(20_000, 0, 15_000).mapToObj(Long::toString))
+                .distinct();
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(24 << 20, 1, List.of()), bytes -> {});
+                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+            List<String> alone = texts.toList();
+            assertThat(worker.spilledBytes()).isZero();
+
+            try (MemoryBudget.Claim training =
+                    MemoryBudget.of(TaskEnvironment.current()).reserve(24 << 20)) {
+                assertThat(texts.toList()).isEqualTo(alone);
+            }
+            assertThat(worker.spilledBytes()).isPositive();
+        }
     }
 }

@@ -115,8 +115,10 @@ final class CombiningTable<T, V, A> {
             weights[number] = (long) HEAP_PER_ENCODED_BYTE * scope.encode(result).length;
             weight += weights[number];
         }
-        isFull |= weight > SHARE_FOR_KEYS * scope.memory();
-        if (weight > scope.memory()) {
+        // Both decisions need the same limit, because a table that was emptied must take no key again.
+        long memory = scope.memory();
+        isFull |= weight > SHARE_FOR_KEYS * memory;
+        if (weight > memory) {
             empty();
         }
     }

@@ -3,6 +3,7 @@ package io.akkord.bag.flow;
 import io.akkord.api.Blob;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Holds;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,12 +21,17 @@ public final class StageScope implements Closeable {
     /** A task holds at most two groups, a table of keys and a sorter. */
     private static final int BUFFERS = 4;
 
+    /** A buffer shrinks by at most this factor for its neighbours, so that it does not spill single records. */
+    private static final int MOST_SHRINKING = 8;
+
     private static final int LARGEST_RECORD = 1 << 30;
 
     private final TaskCodec codec = TaskCodec.current();
     private final TaskEnvironment environment = TaskEnvironment.current();
     private final Deque<Closeable> resources = new ArrayDeque<>();
     private final Holds spills = new Holds();
+    private final MemoryBudget budget = MemoryBudget.of(environment);
+    private final MemoryBudget.Claim share;
 
     /** Weakly: a function may drop any number of iterators over a group halfway, and the JDK closes the files of those. */
     private final Set<InputStream> streams = Collections.newSetFromMap(new WeakHashMap<>());
@@ -39,6 +45,7 @@ public final class StageScope implements Closeable {
         this.partition = partition;
         this.broadcasts = broadcasts;
         this.memory = Math.min(spillBytes, shareOf(Math.min(heap, environment.workingMemory())));
+        this.share = budget.share();
     }
 
     private long shareOf(long bytes) {
@@ -54,9 +61,9 @@ public final class StageScope implements Closeable {
         return type.cast(broadcasts.get(0));
     }
 
-    /** Bytes of heap that one buffer may fill before it spills. */
+    /** Bytes of heap that one buffer may fill before it spills. It changes with what other collections use. */
     public long memory() {
-        return memory;
+        return Math.max(memory / MOST_SHRINKING, Math.min(memory, budget.shareBytes() / BUFFERS));
     }
 
     /** Bytes of a line, block or file that is read in one piece. */
@@ -112,7 +119,8 @@ public final class StageScope implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (spills) {
+        try (share;
+                spills) {
             closeResources();
         } finally {
             for (InputStream stream : streams) {

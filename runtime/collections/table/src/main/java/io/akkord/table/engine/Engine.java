@@ -1,6 +1,7 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,21 +45,23 @@ final class Engine implements AutoCloseable {
     private final Path temporary;
     private final Set<String> registered = new HashSet<>();
     private final Answers answers = new Answers();
+    private final EngineMemory memory;
     private final String version;
     private volatile boolean isSuspect;
     private long onDisk;
 
-    private Engine(DuckDBConnection first, Path temporary) throws SQLException {
+    private Engine(DuckDBConnection first, Path temporary, MemoryBudget budget) throws SQLException {
+        this.memory = new EngineMemory(first, budget);
         this.version = versionOf(first);
         this.first = first;
         this.temporary = temporary;
     }
 
     /** @param setup statements that run before it is locked; it reaches no file but where they allow it */
-    static Engine start(TaskEnvironment environment, String setup) throws SQLException {
+    static Engine start(TaskEnvironment environment, MemoryBudget budget, String setup) throws SQLException {
         Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
         NativeLibrary.load();
-        Engine engine = open(temporary);
+        Engine engine = open(temporary, budget);
         try {
             engine.execute(
                     "SET home_directory = " + Sql.text(temporary),
@@ -86,14 +89,15 @@ final class Engine implements AutoCloseable {
         }
     }
 
-    private static Engine open(Path temporary) throws SQLException {
+    private static Engine open(Path temporary, MemoryBudget budget) throws SQLException {
         try {
             // Not by the driver manager, which would load every other driver too.
             return DeepStack.call(
                     ThreadActivity.IO_THREAD,
                     () -> new Engine(
                             new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class),
-                            temporary));
+                            temporary,
+                            budget));
         } catch (IOException e) {
             throw new SQLException(e);
         }
@@ -118,6 +122,10 @@ final class Engine implements AutoCloseable {
             row.next();
             return row.getString(1);
         }
+    }
+
+    EngineMemory memory() {
+        return memory;
     }
 
     Answers answers() {
@@ -187,5 +195,6 @@ final class Engine implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         first.close();
+        memory.released();
     }
 }

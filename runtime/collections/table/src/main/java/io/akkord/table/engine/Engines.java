@@ -1,6 +1,7 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,11 +9,13 @@ import java.util.Map;
 /** A worker's engines, one for each setup. Safe for use by several threads. */
 final class Engines implements AutoCloseable {
     private final TaskEnvironment environment;
+    private final MemoryBudget budget;
     private final Map<String, Engine> bySetup = new HashMap<>();
     private volatile boolean isClosed;
 
     private Engines(TaskEnvironment environment) {
         this.environment = environment;
+        this.budget = MemoryBudget.of(environment);
     }
 
     static Engines of(TaskEnvironment environment) {
@@ -31,7 +34,7 @@ final class Engines implements AutoCloseable {
         if (engine != null) {
             engine.close();
         }
-        engine = Engine.start(environment, setup);
+        engine = Engine.start(environment, budget, setup);
         bySetup.put(setup, engine);
         return engine;
     }

@@ -202,6 +202,7 @@ public final class Workspace implements AutoCloseable {
         latest = Execution.start(connection, sql, parameters);
         return latest.await(stallLimit, () -> {
             spilled += engine.newlySpilled();
+            engine.memory().check();
             return !engines.isClosed();
         });
     }
@@ -228,6 +229,7 @@ public final class Workspace implements AutoCloseable {
             }
         } finally {
             files.forEach(ScratchFolder::delete);
+            engine.memory().released();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.table.stage;
 
 import io.akkord.api.Operation2;
 import io.akkord.api.internal.RowCount;
+import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -84,7 +85,9 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
                 RowCount.report(workspace.takeProduced());
                 return result;
             } catch (SQLException failure) {
-                blameAnInput(inputs, workspace, failure);
+                if (!OutOfMemory.isCauseOf(failure)) {
+                    blameAnInput(inputs, workspace, failure);
+                }
                 throw failure;
             }
         }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
+import io.akkord.api.internal.memory.OutOfMemory;
+import io.akkord.api.internal.memory.RunningTask;
 import io.akkord.api.scratch.Provisions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +82,8 @@ class WorkspaceTest {
     void whatDoesNotFitIsSpilledAndToldOrFailsAndNamesTheSetting() throws Exception {
         try (Workspace workspace = Workspace.open()) {
             assertThatThrownBy(() -> workspace.text("SELECT string_agg(range::VARCHAR) FROM range(20000000)"))
-                    .hasMessageContainingAll("32 MiB", "akkord.worker.working-memory");
+                    .hasMessageContainingAll("32 MiB", "akkord.worker.working-memory")
+                    .matches(OutOfMemory::isCauseOf);
             workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
         }
         assertThat(environment.spilledBytes()).isPositive();
@@ -192,5 +196,32 @@ class WorkspaceTest {
             assertThat(folder).isNotEmptyDirectory();
         }
         assertThat(folder).doesNotExist();
+    }
+
+    @Test
+    void aLargeQueryMakesRoomForAReservationAndItsMemoryReturnsToTheBudget() throws Exception {
+        MemoryBudget budget = MemoryBudget.of(environment);
+        RunningTask pure = new RunningTask() {
+            @Override
+            public int slots() {
+                return 1;
+            }
+
+            @Override
+            public boolean mayBeDisplaced() {
+                return true;
+            }
+        };
+        try (MemoryBudget.Claim training = budget.reserve(24 << 20)) {
+            try (Workspace workspace = Workspace.open()) {
+                workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
+                try (TaskEnvironment.Binding task = pure.bind()) {
+                    assertThatThrownBy(() -> workspace.text("SELECT max(hash(range)) FROM range(10000000000)"))
+                            .matches(OutOfMemory::isDisplacement);
+                }
+                assertThat(budget.free()).isZero();
+            }
+            assertThat(budget.free()).isGreaterThan(7 << 20);
+        }
     }
 }

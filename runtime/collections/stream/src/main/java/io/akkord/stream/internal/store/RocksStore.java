@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.store;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.storage.Storage;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
@@ -34,9 +35,12 @@ final class RocksStore implements SortedStore {
     private static final long MIN_CACHE_BYTES = 32L << 20;
     private static final long MAX_CACHE_BYTES = 2L << 30;
 
-    /** All databases of the process share one budget of native memory through these. They are never closed. */
+    /** All databases of the process share one cache in native memory through these. They are never closed. */
     private static @Nullable Options options;
 
+    private static @Nullable LRUCache cache;
+
+    private final MemoryBudget budget = MemoryBudget.of(TaskEnvironment.current());
     private final Path folder;
     private final RocksDB database;
 
@@ -60,7 +64,7 @@ final class RocksStore implements SortedStore {
             long bytes = Math.max(
                     MIN_CACHE_BYTES,
                     Math.min(MAX_CACHE_BYTES, TaskEnvironment.current().workingMemory() / 2));
-            LRUCache cache = new LRUCache(bytes);
+            cache = new LRUCache(bytes);
             // Universal compaction merges small files with each other, so that snapshots seldom upload old data again.
             options = new Options()
                     .setCreateIfMissing(true)
@@ -78,6 +82,11 @@ final class RocksStore implements SortedStore {
                     .setStatsDumpPeriodSec(0);
         }
         return options;
+    }
+
+    /** The write buffers are charged to the cache too. */
+    private static synchronized void reportUse(MemoryBudget budget) {
+        budget.report(RocksStore.class, cache == null ? 0 : cache.getUsage());
     }
 
     /** The library is unpacked into the scratch folder, which is cleaned up even after a kill. */
@@ -156,6 +165,7 @@ final class RocksStore implements SortedStore {
                 }
             }
             database.write(unlogged, batch);
+            reportUse(budget);
         } catch (RocksDBException e) {
             throw failure(e);
         }
@@ -179,6 +189,7 @@ final class RocksStore implements SortedStore {
     @Override
     public void close() {
         database.close();
+        reportUse(budget);
         delete(folder);
     }
 

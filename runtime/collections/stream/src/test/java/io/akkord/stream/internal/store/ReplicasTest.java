@@ -3,6 +3,7 @@ package io.akkord.stream.internal.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Provisions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,5 +118,13 @@ class ReplicasTest {
 
         delete(files(a.scratch(), ".sst"));
         batch(a, 1);
+    }
+
+    @Test
+    void theCacheOfRocksDbCountsInTheWorkersBudget() throws Exception {
+        batch(a, BEYOND_HEAP);
+        batch(a, 1);
+        assertThat(MemoryBudget.of(new TaskEnvironment(a)).free())
+                .isLessThan(a.limits().workingMemory());
     }
 }

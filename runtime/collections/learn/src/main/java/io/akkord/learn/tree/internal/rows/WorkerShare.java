@@ -1,15 +1,15 @@
 package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.learn.fitting.Interrupts;
 import java.util.function.Supplier;
 
-/** Shares the working memory and the idle slots of one worker between the tasks that grow trees. Safe for use by several threads. */
+/** Reserves memory for the tasks that grow trees on one worker, and divides its idle slots among them. Safe for use by several threads. */
 public final class WorkerShare implements AutoCloseable {
 
     private final TaskEnvironment environment = TaskEnvironment.current();
-    private long reserved;
+    private final MemoryBudget budget = MemoryBudget.of(environment);
     private int running;
     private int waiting;
 
@@ -21,37 +21,31 @@ public final class WorkerShare implements AutoCloseable {
 
     /** Runs the work as soon as so much memory is free, or no other work runs. */
     public <R> R withMemory(long bytes, Supplier<R> work) {
-        reserve(bytes);
-        try {
+        MemoryBudget.Claim memory = reserve(bytes);
+        count(1, 0);
+        try (memory) {
             return work.get();
         } finally {
-            release(bytes);
+            count(-1, 0);
         }
     }
 
-    private synchronized void reserve(long bytes) {
-        waiting++;
+    private MemoryBudget.Claim reserve(long bytes) {
+        count(0, 1);
         try {
-            // The tasks of an inline session take turns, so no other one could free memory during this wait.
-            while (Surroundings.ofThisThread() == null
-                    && running > 0
-                    && reserved + bytes > environment.workingMemory()) {
-                wait();
-            }
+            return budget.reserve(bytes);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             Interrupts.check();
+            throw new IllegalStateException(e);
         } finally {
-            waiting--;
+            count(0, -1);
         }
-        reserved += bytes;
-        running++;
     }
 
-    private synchronized void release(long bytes) {
-        reserved -= bytes;
-        running--;
-        notifyAll();
+    private synchronized void count(int moreRunning, int moreWaiting) {
+        running += moreRunning;
+        waiting += moreWaiting;
     }
 
     /** Returns how many threads one running task may use now: its own, and its share of the slots that are idle or wait here. */
@@ -62,7 +56,7 @@ public final class WorkerShare implements AutoCloseable {
 
     /** Returns the same for threads that each need further memory. */
     public synchronized int threads(long bytesOfEach) {
-        long free = Math.max(0, environment.workingMemory() - reserved) / Math.max(1, running);
+        long free = budget.free() / Math.max(1, running);
         return (int) Math.min(threads(), 1 + free / bytesOfEach);
     }
 

@@ -1,0 +1,26 @@
+package io.akkord.api.internal.memory;
+
+import io.akkord.api.TaskEnvironment;
+import org.jspecify.annotations.Nullable;
+
+/** Says how the worker treats the task that this thread runs. */
+public abstract class RunningTask {
+
+    private static final ThreadLocal<@Nullable RunningTask> CURRENT = new ThreadLocal<>();
+
+    /** Returns null outside of the slots of a worker, as in an inline session. */
+    public static @Nullable RunningTask current() {
+        return CURRENT.get();
+    }
+
+    public final TaskEnvironment.Binding bind() {
+        CURRENT.set(this);
+        return CURRENT::remove;
+    }
+
+    /** Returns the number of slots that the task has asked for. */
+    public abstract int slots();
+
+    /** Returns whether the task is certain to run again after an {@link OutOfMemory.Displaced}. */
+    public abstract boolean mayBeDisplaced();
+}
