@@ -79,6 +79,7 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
     @Override
     protected @Nullable Object run() throws Throwable {
         try (TaskEnvironment.Binding given = execution.bind(host.environment());
+                TaskEnvironment.Binding described = new SlotTask(this).bind();
                 TaskOutput.Binding output = host.monitor().watch(this)) {
             if (isFresh()) {
                 runTasks();

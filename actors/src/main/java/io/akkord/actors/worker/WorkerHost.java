@@ -14,6 +14,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.JournalPositions;
+import io.akkord.api.internal.memory.RunningTask;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.core.admin.WorkerActivity;
@@ -127,7 +128,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
                 new SpillLog(worker.workingMemory()),
                 () -> storeWaits().repeat("", this::stateFolder));
         this.positions = provisions.shared(JournalPositions.class, JournalPositions::new);
-        this.environment = new TaskEnvironment(provisions, slots::idleSlots);
+        this.environment = new TaskEnvironment(provisions, this::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
         this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
@@ -202,6 +203,12 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     @Override
     protected TaskEnvironment environment() {
         return environment;
+    }
+
+    /** The further slots of a task have idle threads, but are idle only for that task. */
+    private int idleSlots() {
+        RunningTask task = RunningTask.current();
+        return Math.max(0, slots.idleSlots() - core.furtherSlots()) + (task == null ? 0 : task.slots() - 1);
     }
 
     SpaceGauge space() {

@@ -11,8 +11,11 @@ import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.TaskOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -293,5 +296,35 @@ class ComputeTest {
         assertThat(Patience.get(handle.status()).dispatched()).isZero();
         assertThat(Patience.get(handle.cancel("it waits for ever")).state()).isEqualTo(GraphStatus.State.CANCELLED);
         assertThat(Ops.runs("nowhere")).isZero();
+    }
+
+    @Test
+    void tasksWithBothSlotsRunOneAtATime() {
+        List<Task<Integer>> tasks = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            tasks.add(Task.call(Ops::alone, "wide", i).withOptions(TaskOptions.DEFAULT.withSlots(2)));
+        }
+        assertThat(session.compute(Task.fold(tasks, Integer::sum))).isEqualTo(435);
+        assertThat(Ops.mostInside("wide")).isEqualTo(1);
+    }
+
+    static int idleSlotsAfterASubtask() {
+        Session.current().compute(Task.call(Ops::square, 2L));
+        return TaskEnvironment.current().idleSlots();
+    }
+
+    @Test
+    void aTaskFreesAllItsSlotsForASubtaskAndMayFillThemWithThreads() {
+        assertThat(session.compute(
+                        Task.call(ComputeTest::idleSlotsAfterASubtask).withOptions(TaskOptions.DEFAULT.withSlots(2))))
+                .isOne();
+    }
+
+    @Test
+    void theStatusSaysThatNoWorkerIsLargeEnough() {
+        GraphHandle<Long> handle =
+                session.submit(Task.call(Ops::square, 2L).withOptions(TaskOptions.DEFAULT.withSlots(3)));
+        Conditions.until(handle, status -> status.toString().contains("waits for a worker with 3 slots"));
+        Patience.get(handle.cancel("it waits for ever"));
     }
 }

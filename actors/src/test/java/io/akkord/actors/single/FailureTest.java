@@ -15,8 +15,11 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.memory.OutOfMemory;
+import io.akkord.api.internal.memory.RunningTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -388,5 +391,45 @@ class FailureTest {
         List<Object> back = session.compute(Task.call(FailureTest::same, values));
 
         assertThat(back).usingRecursiveComparison().isEqualTo(values);
+    }
+
+    static String needsRoom(String name, boolean hasSubtask) throws InterruptedException {
+        String result = hasSubtask
+                ? Session.current()
+                        .compute(Task.call(Ops::counted, name + " subtask").impure())
+                : name;
+        if (Ops.numbered(name + " body") == 1) {
+            Ops.hold(name);
+            throw new IllegalStateException(new OutOfMemoryError("thrown by hand"));
+        }
+        return result;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPureTaskThatRunsOutOfMemoryBesideAnotherRunsAgainUnseenByRecover(boolean hasSubtask) {
+        String name = "room " + hasSubtask;
+        GraphHandle<String> handle = session.submit(Task.call(FailureTest::needsRoom, name, hasSubtask)
+                .recover(Throwable.class, seen -> Task.literal("recovered")));
+        Ops.gate(name).awaitArrival();
+        session.compute(Task.call(Ops::square, 3L));
+        Ops.gate(name).open();
+
+        assertThat(Patience.get(handle.result())).startsWith(name);
+        assertThat(Ops.runs(name + " body")).isEqualTo(2);
+        assertThat(Ops.runs(name + " subtask")).isEqualTo(hasSubtask ? 1 : 0);
+    }
+
+    static boolean isDisplacedAsOftenAsAllowed() {
+        if (RunningTask.current().mayBeDisplaced()) {
+            throw new OutOfMemory.Displaced();
+        }
+        return true;
+    }
+
+    @Test
+    void aTaskNeverFailsByGivingItsMemoryUp() {
+        assertThat(session.compute(Task.call(FailureTest::isDisplacedAsOftenAsAllowed)))
+                .isTrue();
     }
 }

@@ -113,7 +113,8 @@ public final class TaskEnvironment {
 
     /**
      * Returns the number of slots that are currently idle. An operation may use that many extra threads, but the slots
-     * are not reserved for it.
+     * are not reserved for it. For a task with {@linkplain TaskOptions#withSlots several slots}, the number includes
+     * all but one of its own.
      */
     public int idleSlots() {
         return idleSlots.getAsInt();

@@ -95,7 +95,7 @@ final class AttemptIntake {
 
     /** The graph leaves this worker. */
     void closed(WorkerGraph graph) {
-        slots.permits().forget(graph);
+        slots.forget(graph);
         for (LocalTask local : graph.withRows()) {
             cancel(graph, local);
         }

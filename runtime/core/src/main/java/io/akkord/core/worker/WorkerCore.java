@@ -263,6 +263,29 @@ public final class WorkerCore {
         }
     }
 
+    /**
+     * The body of a started task has run out of memory. Returns whether it will run again with fewer neighbours, which counts no try.
+     * Otherwise the caller reports the failure.
+     *
+     * @param wasDisplaced whether it has given its memory up to a neighbour
+     */
+    public boolean ranOutOfMemory(TaskRow row, long ranNanos, boolean wasDisplaced) {
+        settle();
+        if (row.gone || !slots.mayRunAgain(row, ranNanos, wasDisplaced)) {
+            return false;
+        }
+        slots.ran(row, ranNanos / 1000);
+        if (row.hasCalled || row.graph.isHandedBack) {
+            // Calls are numbered within an attempt, so only a new attempt can replay them.
+            exiting(row);
+            row.graph.markDirty();
+        } else {
+            postponed(row);
+            retry(row);
+        }
+        return true;
+    }
+
     /** The body of a started task waits for other tasks: its slot is free, and it is taken again when they have ended. */
     public void waits(TaskRow row, BodyWait wait) {
         settle();
@@ -492,6 +515,11 @@ public final class WorkerCore {
     /** Slots that have a task. */
     public int busySlots() {
         return slots.busy();
+    }
+
+    /** Returns the slots that tasks occupy besides their first ones. Any thread may call it at any time. */
+    public int furtherSlots() {
+        return slots.furtherSlots();
     }
 
     /** Whether a task has ended well since {@link #report} was called last. */

@@ -2,6 +2,7 @@ package io.akkord.core.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.TaskOptions;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import java.util.ArrayList;
@@ -135,5 +136,14 @@ class ClusterLoadTest {
         former.close();
 
         assertThat(cluster.of(PLAIN).total()).isEqualTo(Load.NONE.plus(Footprint.SLOT, 1));
+    }
+
+    @Test
+    void aTaskWithSeveralSlotsNeedsAllOfThemFree() {
+        Footprint three = Footprint.of(false, TaskOptions.DEFAULT.withSlots(3));
+        Requirement wide = new Requirement(three, Optional.empty(), 0);
+        assertThat(wide.isMetBy(PLAIN, Load.NONE)).isFalse();
+        assertThat(wide.isMetBy(RICH, Load.NONE.plus(Footprint.SLOT, 1))).isTrue();
+        assertThat(wide.isMetBy(RICH, Load.NONE.plus(three, 1))).isFalse();
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.execution.worker;
 import io.akkord.api.EffectToken;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.internal.RescheduleException;
+import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.CallFailure;
@@ -148,6 +149,7 @@ final class TaskCalls {
             if (failsForGood(task, thrown)
                     && !task.options().effect()
                     && !(thrown instanceof InterruptedException || thrown instanceof RescheduleException)
+                    && (task.isImpure() || !OutOfMemory.isCauseOf(thrown))
                     && !UndecodableException.dependsOnCode(thrown)) {
                 session.requireMayThrow(thrown);
             }

@@ -1,6 +1,7 @@
 package io.akkord.execution.worker;
 
 import io.akkord.api.internal.RescheduleException;
+import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.message.DurationText;
 import io.akkord.core.message.Failure;
@@ -20,9 +21,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells the worker core why a task has given up its slot without a result. The caller holds the worker's lock. */
 public final class TaskEnds {
+    private static final Logger log = LoggerFactory.getLogger(TaskEnds.class);
     private static final int MOST_FRAMES = 30;
 
     private final Worker worker;
@@ -52,9 +56,25 @@ public final class TaskEnds {
             core.rescheduled(run.row(), later.pauseMillis());
         } else if (error instanceof UnreadableValueException) {
             core.givenValueUnreadable(run.row());
-        } else if (!worker.gated().takes(run.row(), error, run.execution().isRecalled())) {
+        } else if (!worker.gated().takes(run.row(), error, run.execution().isRecalled())
+                && !runsAgain(run, error, ranNanos)) {
             countFailure(run, error);
         }
+    }
+
+    private boolean runsAgain(TaskCarrier run, @Nullable Throwable error, long ranNanos) {
+        TaskRow row = run.row();
+        boolean runsAgain = error != null
+                && !run.execution().isPastDeadline()
+                && OutOfMemory.isCauseOf(error)
+                && core.ranOutOfMemory(row, ranNanos, OutOfMemory.isDisplacement(error));
+        if (runsAgain) {
+            log.warn(
+                    "task {} of graph {} ran out of memory beside other tasks, and runs again with fewer of them",
+                    row.task(),
+                    row.graphId());
+        }
+        return runsAgain;
     }
 
     private void countFailure(TaskCarrier run, @Nullable Throwable error) {

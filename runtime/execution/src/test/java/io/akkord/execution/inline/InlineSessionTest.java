@@ -17,6 +17,7 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskFuture;
+import io.akkord.api.TaskOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -285,5 +286,12 @@ class InlineSessionTest {
 
     static long nested(long a) {
         return new InlineSession().compute(Task.call(InlineSessionTest::square, a)) + 1;
+    }
+
+    @Test
+    void aTaskRunsWithAnyNumberOfSlots() {
+        Task<Long> wide =
+                Task.call(InlineSessionTest::square, 3L).withOptions(TaskOptions.DEFAULT.withSlots(1_000_000));
+        assertThat(session.compute(wide.map(InlineSessionTest::square))).isEqualTo(81);
     }
 }

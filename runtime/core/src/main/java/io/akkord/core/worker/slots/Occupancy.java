@@ -5,6 +5,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.worker.state.TaskRow;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the slots, step threads and named resources that running tasks occupy. */
 final class Occupancy {
@@ -18,6 +19,9 @@ final class Occupancy {
     private int steps;
     private int tasks;
     private long starts;
+
+    /** The slots that tasks occupy besides their first ones. Any thread may read it. */
+    private final AtomicInteger furtherSlots = new AtomicInteger();
 
     Occupancy(WorkerSettings settings) {
         this.settings = settings;
@@ -53,6 +57,10 @@ final class Occupancy {
             steps += sign;
         } else {
             slots += sign * row.slots;
+            steps += row.excludesSteps ? sign * settings.stepThreads() : 0;
+        }
+        if (row.slots > 1) {
+            furtherSlots.addAndGet(sign * (row.slots - 1));
         }
         if (!row.options().resources().isEmpty()) {
             row.options().resources().forEach((name, amount) -> resources.merge(name, sign * amount, Integer::sum));
@@ -66,6 +74,9 @@ final class Occupancy {
             needs.putAll(row.options().resources());
         }
         needs.put(threadsOf(row.isStep()), row.slots);
+        if (row.excludesSteps) {
+            needs.put(STEP_THREADS, settings.stepThreads());
+        }
         return needs;
     }
 
@@ -91,6 +102,14 @@ final class Occupancy {
 
     int slots() {
         return slots;
+    }
+
+    int furtherSlots() {
+        return furtherSlots.get();
+    }
+
+    boolean hasBegunLast(TaskRow row) {
+        return row.startNumber == starts;
     }
 
     int steps() {

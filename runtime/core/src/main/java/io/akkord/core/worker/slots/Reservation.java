@@ -41,6 +41,9 @@ final class Reservation {
     /** Notes what the task lacks now. */
     void lacks(List<String> names) {
         lacked.addAll(names);
+        if (row.excludesSteps) {
+            lacked.addAll(List.of(Occupancy.SLOTS, Occupancy.STEP_THREADS));
+        }
         lacksResources = !names.stream().allMatch(Occupancy::isThreads);
     }
 

@@ -104,6 +104,14 @@ final class Reservations {
         requeueAside();
     }
 
+    /** A waiting task needs less than before, so it tries again. */
+    void narrowed(TaskRow row) {
+        if (reservations.removeIf(each -> each.row == row)) {
+            aside.add(row);
+        }
+        requeueAside();
+    }
+
     /** @param mayHandOver whether a task that has stepped aside may get a reservation out of turn */
     void ended(TaskRow row, boolean mayHandOver) {
         if (reservations.isEmpty()) {

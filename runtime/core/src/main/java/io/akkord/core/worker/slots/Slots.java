@@ -2,6 +2,7 @@ package io.akkord.core.worker.slots;
 
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
 import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
@@ -29,6 +30,7 @@ public final class Slots {
     private final Occupancy running;
 
     private final Reservations reservations;
+    private final MemoryRetries memory;
 
     public Slots(WorkerSettings settings, WorkerPort port, UnrecordedCompletions unrecorded) {
         this.settings = settings;
@@ -41,6 +43,7 @@ public final class Slots {
         this.permits = new Permits(port, settings, this::add);
         this.reservations =
                 new Reservations(running, this::unoccupied, row -> queueOf(row).addAgain(row), port::nanos);
+        this.memory = new MemoryRetries(settings, port, this::narrow);
     }
 
     /** A row misses no input and waits for a slot. */
@@ -49,10 +52,13 @@ public final class Slots {
             row.state = TaskRow.State.BUNDLED;
             return;
         }
-        row.state = TaskRow.State.READY;
         row.readyNanos = port.nanos();
-        // An inline worker also gets tasks that are larger than itself.
-        row.slots = Math.min(row.slots, settings.slots());
+        memory.size(row);
+        enqueue(row);
+    }
+
+    private void enqueue(TaskRow row) {
+        row.state = TaskRow.State.READY;
         if (permits.admit(row)) {
             add(row);
         }
@@ -103,6 +109,7 @@ public final class Slots {
         }
         if (next != null) {
             begun(next);
+            next.beganAlone = running() == 1;
         }
         return next;
     }
@@ -187,6 +194,7 @@ public final class Slots {
 
     private void begun(TaskRow row) {
         row.state = TaskRow.State.STARTED;
+        row.beganAlone = false;
         running.add(row);
         if (!row.isAlone()) {
             queueOf(row).begin(row);
@@ -211,7 +219,7 @@ public final class Slots {
         TaskRow next = take();
         if (next != null && !next.mayFollow()) {
             free(next);
-            becomeReady(next);
+            enqueue(next);
             return null;
         }
         return next;
@@ -232,7 +240,41 @@ public final class Slots {
     /** Lets go of permits and reservations that have been held in vain. It is to be called about once a second. */
     public void tick() {
         permits.yieldUnused();
+        memory.tick();
         reservations.suspendOverdue();
+    }
+
+    /** Returns whether a started task that has run out of memory is to run again with fewer neighbours. */
+    public boolean mayRunAgain(TaskRow row, long ranNanos, boolean wasDisplaced) {
+        boolean wasAlone = row.beganAlone && running.hasBegunLast(row);
+        return (wasDisplaced ? row.mayBeDisplaced() : !wasAlone) && memory.failed(row, ranNanos);
+    }
+
+    private void narrow(TaskRow row, int slots) {
+        boolean runs = row.state == TaskRow.State.STARTED;
+        if (runs) {
+            row.beganAlone &= running.hasBegunLast(row);
+            running.remove(row);
+            reservations.ended(row, false);
+        }
+        row.slots = slots;
+        row.excludesSteps = false;
+        if (runs) {
+            running.add(row);
+        } else {
+            reservations.narrowed(row);
+        }
+    }
+
+    /** The graph leaves this worker. */
+    public void forget(WorkerGraph graph) {
+        permits.forget(graph);
+        memory.forget(graph);
+    }
+
+    /** Returns the slots that tasks occupy besides their first ones. Any thread may call it. */
+    public int furtherSlots() {
+        return running.furtherSlots();
     }
 
     /** Whether a free slot would be given a task now. */
@@ -262,12 +304,12 @@ public final class Slots {
         reservations.forEachWaiting(ifReady);
     }
 
-    /** Counts the slots that may not be used, because the memory is full or a task must run alone. */
+    /** Counts the slots that may not be used, because the memory is full or a task must have fewer neighbours. */
     int blocked() {
         if (exclusive.isWanted()) {
             return settings.slots();
         }
-        return port.isPaused() ? settings.slots() - 1 : 0;
+        return port.isPaused() ? settings.slots() - 1 : memory.addedSlots();
     }
 
     /** Slots that have a task. */

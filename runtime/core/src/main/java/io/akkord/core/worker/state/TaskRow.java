@@ -37,7 +37,7 @@ public final class TaskRow {
     final int rank;
     public final int[] inputs;
     final byte[] literals;
-    private final boolean isStep;
+    private boolean isStep;
 
     /** Beside the inputs, as in {@link PartColumn}; set before the row is accepted. */
     public int[] parts = PartColumn.NONE;
@@ -89,6 +89,18 @@ public final class TaskRow {
 
     /** The number of slots that it needs, unless it is a step. */
     public int slots;
+
+    /** Whether no step may run beside it, because it has run out of memory with all slots. */
+    public boolean excludesSteps;
+
+    /** Whether running out of memory once more will count as its failure. It changes only while the task has no slot. */
+    public boolean isLastRun;
+
+    /** Whether it waits for additional slots, of which another worker would not know. */
+    public boolean staysHere;
+
+    /** Whether no other task ran when it began. */
+    public boolean beganAlone;
 
     /** Its place among those that began. */
     public long startNumber;
@@ -195,7 +207,21 @@ public final class TaskRow {
 
     /** Whether one slot, or one thread for steps, is all that it needs. */
     public boolean needsOnlyAThread() {
-        return slots == 1 && options.resources().isEmpty();
+        return slots == 1 && !excludesSteps && options.resources().isEmpty();
+    }
+
+    /** Gives it more room after it has run out of memory. It is in no queue and has no slot. */
+    public void widen(int newSlots, boolean withoutSteps) {
+        isStep = false;
+        slots = newSlots;
+        excludesSteps = withoutSteps;
+        isLastRun = withoutSteps;
+        staysHere = true;
+    }
+
+    /** Whether it is certain to run again if it gives its memory up to a neighbour. */
+    public boolean mayBeDisplaced() {
+        return !isImpure() && !isAlone() && !isLastRun && !hasCalled;
     }
 
     /** The queue in which it waits while it is ready. */
@@ -280,7 +306,7 @@ public final class TaskRow {
 
     /** Whether it is ready and may leave for a free slot. A declared workflow also may between two calls, and is then replayed. */
     public boolean mayBeYielded() {
-        return state == State.READY && tries == 0 && (waited == null || isReplayable());
+        return state == State.READY && tries == 0 && !staysHere && (waited == null || isReplayable());
     }
 
     /** A replay would give up the permits of the present try, and restart its deadline. */
@@ -294,6 +320,7 @@ public final class TaskRow {
     /** Whether it may be given back when the supervisor asks for any tasks, without knowing where they can go. */
     public boolean mayMove() {
         return tries == 0
+                && !staysHere
                 && waited == null
                 && !isImpure()
                 && options.node().isEmpty()
