@@ -68,7 +68,9 @@ final class WorkLedger {
     }
 
     boolean isStep(int task) {
-        return !stepOperations.isEmpty() && stepOperations.get(state.graph().operationRow(task));
+        return !stepOperations.isEmpty()
+                && stepOperations.get(state.graph().operationRow(task))
+                && state.graph().options(task).slots() == 1;
     }
 
     void dispatched(int task, int worker) {
