@@ -45,6 +45,7 @@ public final class Allocator {
     private long term;
     private boolean isContended;
     private long contendedNanos;
+    private long recoveredNanos;
 
     /** @param wake must start the supervisor of a passivated graph, however many tries that takes */
     public Allocator(long id, Pools pools, Consumer<String> wake) {
@@ -52,6 +53,12 @@ public final class Allocator {
         this.reservesSlots = pools.reservesSlots();
         this.wake = wake;
         this.books = new Books(pools);
+    }
+
+    /** Graphs may already be running, so nothing is granted under a quota until they have had time to report. */
+    public void recover(long nowNanos) {
+        books.isRecovering = true;
+        recoveredNanos = nowNanos + CALM_NANOS;
     }
 
     /** Takes the workers that may be given tasks, whenever they or their reports change. */
@@ -66,7 +73,6 @@ public final class Allocator {
             Stream.concat(active.values().stream(), parked.values().stream())
                     .forEach(graph -> books.change(graph, nowNanos, () -> {}));
         }
-        allocate(nowNanos);
     }
 
     public void claim(SlotClaim claim, Consumer<Allocation> supervisor, long nowNanos) {
@@ -75,7 +81,6 @@ public final class Allocator {
         if (claim.obeys() ? isAnswerDue : isContended) {
             untold.add(graph);
         }
-        allocate(nowNanos);
     }
 
     /** Keeps the place of a graph that was passivated while it waited, and wakes it when its turn is near. */
@@ -86,7 +91,6 @@ public final class Allocator {
         if (!graph.pending.isEmpty() || graph.places.isEmpty()) {
             unpark(graph.graph, nowNanos);
         }
-        allocate(nowNanos);
     }
 
     private Claimant take(SlotClaim claim, @Nullable Consumer<Allocation> supervisor, long nowNanos) {
@@ -130,7 +134,6 @@ public final class Allocator {
         Claimant graph = active.remove(name);
         if (graph != null) {
             books.remove(graph, nowNanos);
-            allocate(nowNanos);
         }
     }
 
@@ -143,7 +146,8 @@ public final class Allocator {
                     .filter(line -> !books.capacity.anyAllows(line.key.shape()))
                     .forEach(line -> wakeHead(line, nowNanos));
         }
-        allocate(nowNanos);
+
+        books.isRecovering &= nowNanos - recoveredNanos < 0;
         return books.survey();
     }
 
@@ -166,27 +170,37 @@ public final class Allocator {
         return books.usedBy(owner);
     }
 
-    private void allocate(long nowNanos) {
+    /** Makes grants and sends answers. It must follow the other calls, and one call suffices for many of them. */
+    public void allocate(long nowNanos) {
         SlotChoice choice = new SlotChoice(books, nowNanos);
-        for (Line line = choice.forStep(); line != null; line = choice.forStep()) {
+        grantSteps(choice, true, nowNanos);
+        grantSlots(choice, nowNanos);
+        grantSteps(choice, false, nowNanos);
+        judgeContention(nowNanos);
+        untold.forEach(graph -> tell(graph, nowNanos));
+        untold.clear();
+    }
+
+    private void grantSteps(SlotChoice choice, boolean onlyInTurn, long nowNanos) {
+        for (Line line = choice.forStep(onlyInTurn); line != null; line = choice.forStep(onlyInTurn)) {
             grant(line, SlotShape.ANY, nowNanos);
         }
+    }
+
+    private void grantSlots(SlotChoice choice, long nowNanos) {
         Capacity.Worker passed = null;
         for (Capacity.Worker worker = books.capacity.nextFree(null);
-                worker != null && !books.lines.all().isEmpty();
+                worker != null && choice.anyWantsSlots();
                 worker = books.capacity.nextFree(passed)) {
             Line line = choice.forSlotOf(worker);
             if (line == null) {
                 passed = worker;
             } else {
                 // The grant ends the line's reservations, so the workers that were passed may have free slots again.
-                passed = line.hasReservations() ? null : passed;
+                passed = line.reserved.isEmpty() ? passed : null;
                 grant(line, worker.key, nowNanos);
             }
         }
-        judgeContention(nowNanos);
-        untold.forEach(graph -> tell(graph, nowNanos));
-        untold.clear();
     }
 
     private void grant(Line line, long worker, long nowNanos) {
@@ -195,7 +209,8 @@ public final class Allocator {
         int tasks = Math.min(graph.unserved(want), (Want.WHOLE + want.size() - 1) / want.size());
         int size = Math.max(Want.LEAST, Math.min(Want.WHOLE, tasks * want.size()));
         wakeHead(line, nowNanos);
-        line.served();
+        line.reserved.clear();
+        line.reservedQuota.clear();
         books.grant(
                 graph,
                 new Claimant.Pending(
@@ -213,7 +228,7 @@ public final class Allocator {
     }
 
     private void judgeContention(long nowNanos) {
-        boolean competes = reservesSlots || books.waiting() > 1 || !parked.isEmpty();
+        boolean competes = reservesSlots || books.waiting() > 1;
         contendedNanos = competes ? nowNanos : contendedNanos;
         if (competes != isContended && (competes || nowNanos - contendedNanos >= CALM_NANOS)) {
             isContended = competes;

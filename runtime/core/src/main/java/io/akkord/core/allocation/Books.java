@@ -17,8 +17,13 @@ final class Books {
     private final Map<String, PoolAccount> pools = new TreeMap<>();
     private final List<PoolAccount> reserving;
     private final Map<String, Long> byOwner = new HashMap<>();
+
+    /** The waiting graphs of each owner with a quota. */
+    private final Map<String, Set<Claimant>> limited = new HashMap<>();
+
     private final Stride.Clock clock = new Stride.Clock();
     GraphOrdering defaultOrdering = GraphOrdering.FAIR_SHARE;
+    boolean isRecovering;
     private int waiting;
 
     Books(Pools settings) {
@@ -44,6 +49,7 @@ final class Books {
             count(graph, -1, nowNanos);
         }
         change.run();
+        graph.recountPending();
         seat(graph, nowNanos);
         count(graph, 1, nowNanos);
         queue(graph, nowNanos);
@@ -71,6 +77,7 @@ final class Books {
         seat.level().servedNanos = grant.nanos();
         graph.servedNanos = grant.nanos();
         graph.pending.add(grant);
+        graph.recountPending();
         count(graph, grant, 1, grant.nanos());
         queue(graph, grant.nanos());
     }
@@ -95,7 +102,7 @@ final class Books {
     private void count(Claimant graph, int sign, long nowNanos) {
         graph.usage.holdings().forEach(holding -> count(graph, holding, sign, nowNanos));
         graph.pending.forEach(grant -> count(graph, grant, sign, nowNanos));
-        countForOwner(graph, (long) sign * graph.usage.steps() * Want.WHOLE);
+        countForOwner(graph, (long) sign * graph.usage.quotaOnly() * Want.WHOLE);
         if (graph.supervisor == null) {
             graph.seat().pool().passivatedMicros += sign * graph.usage.remainingMicros();
             graph.seat().pool().passivatedTasks +=
@@ -151,14 +158,29 @@ final class Books {
             graph.isWaiting = waits;
             graph.servedNanos = nowNanos;
             waiting += change;
+            if (!waits) {
+                limited.values().forEach(graphs -> graphs.remove(graph));
+            } else if (graph.entitlement.quota() > 0) {
+                limited.computeIfAbsent(graph.entitlement.owner(), any -> new LinkedHashSet<>())
+                        .add(graph);
+            }
             seat.stride().waits(change);
             seat.pool().stride.waits(change);
         }
     }
 
-    /** Counts the graphs that have tasks waiting for slots. */
+    /** Counts the graphs that wait for slots, and not just for their quotas. */
     int waiting() {
-        return waiting;
+        return waiting
+                - limited.values().stream()
+                        .filter(graphs ->
+                                !graphs.isEmpty() && isAtQuota(graphs.iterator().next().entitlement))
+                        .mapToInt(Set::size)
+                        .sum();
+    }
+
+    boolean isAtQuota(Entitlement owner) {
+        return owner.quota() > 0 && (isRecovering || usedBy(owner.owner()) >= owner.quota());
     }
 
     /** Returns the slots and steps of an owner with a quota. */
@@ -169,6 +191,9 @@ final class Books {
     /** Whether the owner's quota has room for a task. One that is larger than the whole quota runs alone. */
     boolean isWithinQuota(Line.Place place) {
         Entitlement owner = place.graph().entitlement;
+        if (isAtQuota(owner)) {
+            return false;
+        }
         return owner.quota() == 0
                 || usedBy(owner.owner())
                                 + Math.min(

@@ -3,8 +3,10 @@ package io.akkord.core.allocation;
 import io.akkord.core.load.GraphOrdering;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What the allocator knows of one graph. */
@@ -46,6 +48,7 @@ final class Claimant {
     /** Its holdings and pending grants, in the units of {@link Want#WHOLE}. */
     long slots;
 
+    private Map<SlotShape, Integer> pendingTasks = Map.of();
     private boolean isParallel;
     private double heldSeconds;
     private double workSeconds;
@@ -86,10 +89,13 @@ final class Claimant {
 
     /** Counts the tasks of a want for which no grant is on its way. */
     int unserved(Want want) {
-        int tasks = want.tasks();
-        for (Pending each : pending) {
-            tasks -= each.grant().shape().equals(want.shape()) ? each.tasks() : 0;
-        }
-        return tasks;
+        return want.tasks() - pendingTasks.getOrDefault(want.shape(), 0);
+    }
+
+    void recountPending() {
+        pendingTasks = pending.isEmpty()
+                ? Map.of()
+                : pending.stream()
+                        .collect(Collectors.toMap(each -> each.grant().shape(), Pending::tasks, Integer::sum));
     }
 }

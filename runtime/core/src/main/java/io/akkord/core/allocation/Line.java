@@ -1,8 +1,6 @@
 package io.akkord.core.allocation;
 
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  * considered for a free slot, so a decision costs the number of lines and the logarithm of the number of graphs.
  */
 final class Line {
-    /** A request that does not fit may reserve one more worker after each such time, since the first may be busy for hours. */
-    private static final long RESERVATION_NANOS = 5_000_000_000L;
 
     /**
      * @param small the party of small graphs, or null if each graph has its own key
@@ -28,8 +24,8 @@ final class Line {
     final Key key;
     final TreeSet<Place> places =
             new TreeSet<>(Comparator.comparingDouble(Place::key).thenComparing(BY_AGE));
-    private final Set<Long> reserved = new HashSet<>();
-    private long reservedNanos;
+    final ReservedWorkers reserved = new ReservedWorkers();
+    final ReservedWorkers reservedQuota = new ReservedWorkers();
 
     Line(Key key) {
         this.key = key;
@@ -62,22 +58,5 @@ final class Line {
 
     private double firstKey(long nowNanos) {
         return key.small() == null ? first().key() : key.small().key(nowNanos);
-    }
-
-    /** Returns whether what becomes free on this worker is kept for the first graph. */
-    boolean reserve(long worker, long nowNanos) {
-        if (!reserved.contains(worker) && (reserved.isEmpty() || nowNanos - reservedNanos >= RESERVATION_NANOS)) {
-            reserved.add(worker);
-            reservedNanos = nowNanos;
-        }
-        return reserved.contains(worker);
-    }
-
-    boolean hasReservations() {
-        return !reserved.isEmpty();
-    }
-
-    void served() {
-        reserved.clear();
     }
 }

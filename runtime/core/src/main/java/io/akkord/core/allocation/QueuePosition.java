@@ -10,14 +10,17 @@ import java.util.List;
 record QueuePosition(String reason, boolean isFarBack) {
     private static final int FAR_BACK = 64;
 
+    /** The largest user is sought among this many graphs that have held slots for the longest time. */
+    private static final int MOST_HOLDERS = 256;
+
     static QueuePosition of(Claimant graph, Books books, long nowNanos) {
         if (graph.places.isEmpty()) {
             return new QueuePosition("", false);
         }
         Line.Place place = graph.places.get(0);
         boolean isAtQuota = !books.isWithinQuota(place);
-        if (graph.slots > 0 || graph.usage.steps() > 0) {
-            long used = graph.slots / Want.WHOLE + graph.usage.steps();
+        if (graph.slots > 0 || graph.usage.quotaOnly() > 0) {
+            long used = graph.slots / Want.WHOLE + graph.usage.quotaOnly();
             return new QueuePosition(
                     isAtQuota
                             ? "uses " + used + " of the slots that its owner may use at a time; more tasks are ready"
@@ -76,6 +79,7 @@ record QueuePosition(String reason, boolean isFarBack) {
     private static String users(Claimant graph, Books books) {
         long free = books.capacity.freeSlots();
         return books.holders.stream()
+                        .limit(MOST_HOLDERS)
                         .max(Comparator.comparingLong(holder -> holder.slots))
                         .map(most -> "; the most slots are used by " + name(most, graph))
                         .orElse("")

@@ -23,19 +23,25 @@ final class SlotChoice {
     Line forSlotOf(Capacity.Worker worker) {
         List<Line> lines = new ArrayList<>(books.lines.boundTo(SlotShape.ANY));
         lines.addAll(books.lines.boundTo(worker.key));
-        lines.removeIf(
-                line -> footprint(line).step() || !worker.allows(line.key.shape()) || !mayTakeSlots(line, worker));
+        lines.removeIf(line -> !wantsSlots(line) || !worker.allows(line.key.shape()) || !mayTakeSlots(line, worker));
+        // Two requests would fill the pauses of each other's reservations, so only the best one may have any.
+        boolean mayReserve = true;
         for (Line line = takeBest(lines); line != null; line = takeBest(lines)) {
             if (!books.isWithinQuota(line.first())) {
                 String owner = line.key.limitedOwner();
-                lines.removeIf(other -> other.key.limitedOwner().equals(owner));
+                if (mayReserve && line.reservedQuota.reserve(SlotShape.ANY, now)) {
+                    lines.removeIf(other -> other.key.limitedOwner().equals(owner));
+                }
+                mayReserve = false;
                 continue;
             }
             List<String> lacking = lackingResources(line, worker);
             if (lacking.isEmpty() && fits(line, slots(line, worker), Math.min(worker.freeSlots(), room(line)))) {
                 return line;
             }
-            if (isSingle(line) || line.reserve(worker.key, now)) {
+            boolean keeps = isSingle(line) || (mayReserve && line.reserved.reserve(worker.key, now));
+            mayReserve &= isSingle(line);
+            if (keeps) {
                 lines.removeIf(other -> lacking.isEmpty()
                         || lacking.stream().anyMatch(footprint(other).namedResources()::containsKey));
             }
@@ -43,10 +49,23 @@ final class SlotChoice {
         return null;
     }
 
+    boolean anyWantsSlots() {
+        return books.lines.all().stream().anyMatch(this::wantsSlots);
+    }
+
+    private boolean wantsSlots(Line line) {
+        return !footprint(line).step() && !books.isAtQuota(line.first().graph().entitlement);
+    }
+
+    /** @param onlyInTurn whether steps leave the quota to their owner's tasks that go before them */
     @Nullable
-    Line forStep() {
+    Line forStep(boolean onlyInTurn) {
         List<Line> lines = new ArrayList<>(books.lines.boundTo(SlotShape.ANY));
         lines.removeIf(line -> !footprint(line).step() || !books.isWithinQuota(line.first()));
+        lines.removeIf(line -> onlyInTurn
+                && books.lines.all().stream()
+                        .anyMatch(other ->
+                                other.key.limitedOwner().equals(line.key.limitedOwner()) && other.isBefore(line, now)));
         return takeBest(lines);
     }
 

@@ -5,13 +5,13 @@ import java.util.List;
 /**
  * What a graph uses and needs.
  *
- * @param steps its declared steps under way, which count only against a quota
+ * @param quotaOnly its declared steps and its pausing tasks, which count against a quota but occupy no slots
  * @param wants empty while the graph dispatches without grants
  * @param waits whether tasks wait for slots although the graph dispatches without grants
  * @param workMicros the run time of its completed tasks, of which only the growth matters
  * @param remainingMicros the expected run time of its unfinished tasks
  */
 public record SlotUsage(
-        List<Holding> holdings, int steps, List<Want> wants, boolean waits, long workMicros, long remainingMicros) {
+        List<Holding> holdings, int quotaOnly, List<Want> wants, boolean waits, long workMicros, long remainingMicros) {
     public static final SlotUsage NONE = new SlotUsage(List.of(), 0, List.of(), false, 0, 0);
 }

@@ -71,6 +71,9 @@ public final class Catalogue {
     /** Wakes the unfinished graphs at once. It must be called before the first command or timer. */
     public void start() {
         quotas.recovered(state);
+        if (!state.open().isEmpty()) {
+            slots.recover();
+        }
         waker.start();
     }
 

@@ -21,6 +21,9 @@ final class SlotAllocation {
     /** Changes that arrive together are read once, and none is read until a graph has made a claim. */
     private volatile boolean isOutdated = true;
 
+    private boolean isAllocationDue;
+    private boolean isInUse;
+
     SlotAllocation(Timers timers, CatalogueHost host, GraphWaker waker) {
         this.timers = timers;
         this.host = host;
@@ -40,7 +43,24 @@ final class SlotAllocation {
         if (isOutdated) {
             isOutdated = false;
             allocator.workers(loads.available(), timers.nanos());
+            isInUse = true;
+            allocateSoon();
         }
+    }
+
+    /** All claims that are in the mailbox now are decided together. */
+    private void allocateSoon() {
+        if (isInUse && !isAllocationDue) {
+            isAllocationDue = true;
+            timers.execute(() -> {
+                isAllocationDue = false;
+                allocator.allocate(timers.nanos());
+            });
+        }
+    }
+
+    void recover() {
+        allocator.recover(timers.nanos());
     }
 
     /** Returns false for a command that is not about slots. */
@@ -60,6 +80,7 @@ final class SlotAllocation {
         } else {
             return false;
         }
+        allocateSoon();
         return true;
     }
 
@@ -74,6 +95,7 @@ final class SlotAllocation {
 
     void eachSecond() {
         host.onPools(allocator.eachSecond(timers.nanos()));
+        allocator.allocate(timers.nanos());
     }
 
     Map<String, Accounts.Use> withSlots(Map<String, Accounts.Use> byOwner) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Declaration;
-import io.akkord.core.allocation.GraphOrdering;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.core.worker.state.RunningBody;

@@ -113,7 +113,7 @@ public final class Dispatcher {
         slots.dispatching();
         if (plan.candidates.count() == 0) {
             if (slots.areNeeded()) {
-                slots.claim(List.of(), nowNanos);
+                slots.claim(slots.spend(() -> {}, nowNanos), nowNanos);
             }
             return;
         }
@@ -163,9 +163,10 @@ public final class Dispatcher {
                 && !balancer.failing().concerns(task);
     }
 
-    /** A body that has made calls would have to be replayed, so it leaves its worker only for a free slot. */
+    /** A body that has made calls would be replayed, and a task with limits would lose its permits, so these leave only for a free slot. */
     private boolean mayBeRecalled(int task) {
         return needsGrant(task)
+                && state.graph().options(task).limits().isEmpty()
                 && (state.calls().isEmpty()
                         || state.calls().computedBy(task).findAny().isEmpty());
     }

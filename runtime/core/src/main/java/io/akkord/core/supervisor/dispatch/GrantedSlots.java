@@ -194,14 +194,17 @@ public final class GrantedSlots {
             return SlotUsage.NONE;
         }
         boolean hasQuota = rationing == Rationing.QUOTA;
-        List<Holding> holdings = plan.held.holdings(sessions, hasQuota, nowNanos);
-        int steps = hasQuota ? plan.held.steps() : 0;
+        List<Holding> holdings = plan.held.holdings(sessions, nowNanos);
+        int quotaOnly = hasQuota
+                ? plan.held.againstQuota()
+                        - holdings.stream().mapToInt(Holding::slots).sum() / Want.WHOLE
+                : 0;
         boolean waits = waitsUnrationed();
-        return holdings.isEmpty() && wants.isEmpty() && steps == 0 && !waits
+        return holdings.isEmpty() && wants.isEmpty() && quotaOnly == 0 && !waits
                 ? SlotUsage.NONE
                 : new SlotUsage(
                         holdings,
-                        steps,
+                        quotaOnly,
                         List.copyOf(wants),
                         waits,
                         state.costs().workMicros(),

@@ -78,8 +78,7 @@ final class HeldSlots {
         return byWorker.computeIfAbsent(worker, any -> new Entry(state.workers().id(worker), nowNanos));
     }
 
-    /** @param countsAll whether tasks also count while they are known not to run, as a quota demands */
-    List<Holding> holdings(WorkerSessions sessions, boolean countsAll, long nowNanos) {
+    List<Holding> holdings(WorkerSessions sessions, long nowNanos) {
         active.stream()
                 .mapToObj(worker -> entry(worker, nowNanos))
                 .forEach(entry -> entry.quietFromNanos = Math.max(entry.quietFromNanos, nowNanos));
@@ -88,7 +87,7 @@ final class HeldSlots {
         List<Holding> all = new ArrayList<>();
         byWorker.forEach((worker, entry) -> {
             entry.size = nowNanos - entry.grantedNanos >= OVERDUE_NANOS ? Want.WHOLE : entry.size;
-            WorkerSession session = countsAll ? null : sessions.get(worker);
+            WorkerSession session = sessions.get(worker);
             Holding holding =
                     session == null ? holding(worker, entry, ledger.load(worker)) : holding(session, entry, nowNanos);
             if ((holding.slots() > 0 || !holding.resources().isEmpty()) && all.size() < MOST_WORKERS) {
@@ -130,8 +129,12 @@ final class HeldSlots {
         return load;
     }
 
-    int steps() {
-        return byWorker.keySet().stream().mapToInt(ledger::steps).sum();
+    /** Counts the steps, and the slots of all tasks that may run at any moment. */
+    int againstQuota() {
+        return byWorker.keySet().stream()
+                .flatMap(worker -> ledger.load(worker).parts().stream())
+                .mapToInt(part -> part.count() * Math.max(1, part.footprint().slots()))
+                .sum();
     }
 
     /** Whether time alone has changed what the graph holds. */

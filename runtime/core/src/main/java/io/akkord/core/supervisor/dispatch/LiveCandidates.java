@@ -177,7 +177,8 @@ final class LiveCandidates extends TasksToPlace {
         }
         WorkerInfo worker = live.get(candidate).info;
         Load all = others[candidate].load().plus(loadOn(workers[candidate]));
-        return all.threads(worker, false) < slots[candidate] && all.leavesResources(worker, footprint);
+        return all.threads(worker, false) + footprint.threadsOn(worker) <= slots[candidate]
+                && all.leavesResources(worker, footprint);
     }
 
     private boolean mayWaitWithoutSlot(int candidate) {

@@ -6,7 +6,6 @@ import io.akkord.core.allocation.SlotGrant;
 import io.akkord.core.allocation.SlotShape;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.supervisor.state.GraphView;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -141,23 +140,23 @@ final class SlotWants {
     /** Binds the partitions that have waited long enough to the workers on which slots were granted. */
     void movePartitions(List<SlotGrant> grants, long nowNanos) {
         refresh();
-        List<SlotGrant> left = new ArrayList<>(grants);
-        for (int set : displaced.keySet()) {
-            int task = mayLeave(set, nowNanos) ? plan.bySet.peek(set, true) : DispatchOrder.NONE;
-            if (task != DispatchOrder.NONE) {
-                left.stream()
-                        .filter(grant -> isFor(grant, shape(task, SlotShape.ANY)) && candidate(grant.worker()) >= 0)
-                        .findFirst()
-                        .ifPresent(grant -> {
-                            left.remove(grant);
-                            Affinity.of(state.graph().options(task))
-                                    .ifPresent(partition -> plan.candidates.rebind(
-                                            partition, plan.candidates.worker(candidate(grant.worker()))));
-                            plan.bySet.take(set, task);
-                            plan.bySet.put(plan.candidates.setOf(task), task);
-                        });
+        for (SlotGrant grant : displaced.isEmpty() ? List.<SlotGrant>of() : grants) {
+            int target = candidate(grant.worker());
+            for (int set : displaced.keySet()) {
+                int task = target >= 0 && mayLeave(set, nowNanos) ? plan.bySet.peek(set, true) : DispatchOrder.NONE;
+                if (task != DispatchOrder.NONE && isFor(grant, shape(task, SlotShape.ANY))) {
+                    move(set, task, target);
+                    break;
+                }
             }
         }
+    }
+
+    private void move(int set, int task, int target) {
+        Affinity.of(state.graph().options(task))
+                .ifPresent(partition -> plan.candidates.rebind(partition, plan.candidates.worker(target)));
+        plan.bySet.take(set, task);
+        plan.order.putBack(new int[] {task});
     }
 
     private SlotShape shapeOfSet(int set, int task) {

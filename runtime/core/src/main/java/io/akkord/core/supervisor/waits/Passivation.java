@@ -22,6 +22,9 @@ public final class Passivation {
     /** A queued graph is recorded as long overdue, so that it is woken at once by a catalogue that does not know its place. */
     public static final long QUEUED = 0;
 
+    /** A queued graph with an earlier timer stays awake, because a new catalogue takes a while to wake a long queue. */
+    private static final long QUEUED_LEAD_MILLIS = 120_000;
+
     private final GraphView state;
     private final Recorder recorder;
     private final WorkerArrivals arrivals;
@@ -70,7 +73,7 @@ public final class Passivation {
         if (slots != null
                 && slots.isQueued()
                 && state.passivation().isEmpty()
-                && nextAlarmMillis() > wallMillis + LEAD_MILLIS
+                && nextAlarmMillis() > wallMillis + QUEUED_LEAD_MILLIS
                 && lookedInQueueAt != state.eventNumber()
                 && isNothingUnderWay()) {
             lookedInQueueAt = state.eventNumber();

@@ -5,7 +5,6 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.worker.state.TaskRow;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the slots, step threads and named resources that running tasks occupy. */
 final class Occupancy {
@@ -21,7 +20,7 @@ final class Occupancy {
     private long starts;
 
     /** The slots that tasks occupy besides their first ones. Any thread may read it. */
-    private final AtomicInteger furtherSlots = new AtomicInteger();
+    private volatile int furtherSlots;
 
     Occupancy(WorkerSettings settings) {
         this.settings = settings;
@@ -60,7 +59,8 @@ final class Occupancy {
             steps += row.excludesSteps ? sign * settings.stepThreads() : 0;
         }
         if (row.slots > 1) {
-            furtherSlots.addAndGet(sign * (row.slots - 1));
+            int further = furtherSlots + sign * (row.slots - 1);
+            furtherSlots = further;
         }
         if (!row.options().resources().isEmpty()) {
             row.options().resources().forEach((name, amount) -> resources.merge(name, sign * amount, Integer::sum));
@@ -105,7 +105,7 @@ final class Occupancy {
     }
 
     int furtherSlots() {
-        return furtherSlots.get();
+        return furtherSlots;
     }
 
     boolean hasBegunLast(TaskRow row) {
