@@ -376,6 +376,7 @@ public final class RemoteMessages {
                         1,
                         List.of(new Want(shape(), 12, 40, 4_000, 2)),
                         false,
+                        true,
                         8,
                         48_000),
                 true,

@@ -228,7 +228,7 @@ public final class Allocator {
     }
 
     private void judgeContention(long nowNanos) {
-        boolean competes = reservesSlots || books.waiting() > 1;
+        boolean competes = reservesSlots || books.haveCompetition();
         contendedNanos = competes ? nowNanos : contendedNanos;
         if (competes != isContended && (competes || nowNanos - contendedNanos >= CALM_NANOS)) {
             isContended = competes;

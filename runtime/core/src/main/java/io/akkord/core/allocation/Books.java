@@ -10,6 +10,8 @@ import java.util.TreeMap;
 
 /** Counts the claims and grants of all graphs by worker, owner, pool and line. */
 final class Books {
+    private static final int MOST_QUICK_GRAPHS = 16;
+
     final Capacity capacity = new Capacity();
     final Lines lines = new Lines();
     final Set<Claimant> holders = new LinkedHashSet<>();
@@ -24,7 +26,7 @@ final class Books {
     private final Stride.Clock clock = new Stride.Clock();
     GraphOrdering defaultOrdering = GraphOrdering.FAIR_SHARE;
     boolean isRecovering;
-    private int waiting;
+    private final Set<Claimant> waiting = new LinkedHashSet<>();
 
     Books(Pools settings) {
         this.settings = settings;
@@ -150,17 +152,17 @@ final class Books {
         boolean isQueued = waits && graph.slots == 0;
         seat.pool().queuedGraphs += Boolean.compare(isQueued, graph.isQueued);
         graph.isQueued = isQueued;
-        if (waits != graph.isWaiting) {
+        if (waits != waiting.contains(graph)) {
             if (!seat.level().clock.hasWaiting()) {
                 seat.level().servedNanos = nowNanos;
             }
             int change = waits ? 1 : -1;
-            graph.isWaiting = waits;
+
             graph.servedNanos = nowNanos;
-            waiting += change;
             if (!waits) {
+                waiting.remove(graph);
                 limited.values().forEach(graphs -> graphs.remove(graph));
-            } else if (graph.entitlement.quota() > 0) {
+            } else if (waiting.add(graph) && graph.entitlement.quota() > 0) {
                 limited.computeIfAbsent(graph.entitlement.owner(), any -> new LinkedHashSet<>())
                         .add(graph);
             }
@@ -169,9 +171,23 @@ final class Books {
         }
     }
 
+    /** Workers already share their time by weights among a few equal graphs of quick tasks, for which grants would only cost throughput. */
+    boolean haveCompetition() {
+        if (waitingForSlots() < 2) {
+            return false;
+        }
+        Claimant.Seat first = waiting.iterator().next().seat();
+        return waiting.size() > MOST_QUICK_GRAPHS
+                || ordering(first.pool()) != GraphOrdering.FAIR_SHARE
+                || waiting.stream()
+                        .anyMatch(graph -> !graph.usage.quick()
+                                || graph.supervisor == null
+                                || !graph.seat().level().equals(first.level()));
+    }
+
     /** Counts the graphs that wait for slots, and not just for their quotas. */
-    int waiting() {
-        return waiting
+    private int waitingForSlots() {
+        return waiting.size()
                 - limited.values().stream()
                         .filter(graphs ->
                                 !graphs.isEmpty() && isAtQuota(graphs.iterator().next().entitlement))

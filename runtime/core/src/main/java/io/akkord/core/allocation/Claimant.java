@@ -37,7 +37,6 @@ final class Claimant {
     /** Whether the supervisor does not answer, so that it gets no grants. */
     boolean isSilent;
 
-    boolean isWaiting;
     boolean isQueued;
     long heardNanos;
     long toldNanos;

@@ -32,6 +32,7 @@ class AllocatorTest {
     private final Allocator allocator = new Allocator(ID, Pools.NONE, woken::add);
     private long now;
     private int submissions;
+    private boolean quick;
 
     /** Stands for a supervisor, whose tasks run until the test ends them. */
     private final class Job {
@@ -56,7 +57,7 @@ class AllocatorTest {
             return new SlotClaim(
                     name,
                     entitlement,
-                    new SlotUsage(List.copyOf(running), 0, wants, false, 0, ready * 1_000_000L),
+                    new SlotUsage(List.copyOf(running), 0, wants, false, quick, 0, ready * 1_000_000L),
                     true,
                     answer.allocator(),
                     lastGrant);
@@ -219,6 +220,16 @@ class AllocatorTest {
         allocator.allocate(now);
 
         assertThat(List.of(earlier, steps)).allMatch(job -> job.answer.grants().size() == 1);
+    }
+
+    @Test
+    void aFewGraphsOfQuickTasksNeedGrantsOnlyIfTheirPoolsDiffer() {
+        workers(1, 1);
+        quick = true;
+        start("first", "ada", SLOT, 5);
+
+        assertThat(start("second", "ada", SLOT, 5).answer.contended()).isFalse();
+        assertThat(start("third", "ben", SLOT, 5).answer.contended()).isTrue();
     }
 
     @ParameterizedTest

@@ -80,7 +80,7 @@ final class SimCatalogue implements CatalogueHost {
                             new SlotClaim(
                                     name,
                                     new Entitlement(name, 0, name, 0, false, 1, 0),
-                                    new SlotUsage(List.of(), 0, List.of(), wait, 0, 0),
+                                    new SlotUsage(List.of(), 0, List.of(), wait, false, 0, 0),
                                     false,
                                     0,
                                     0),

@@ -131,7 +131,7 @@ final class SharingMutants {
             }
             SlotClaim claim = report.claim();
             SlotUsage usage = new SlotUsage(
-                    List.of(), 0, claim.usage().wants(), claim.usage().waits(), 0, 0);
+                    List.of(), 0, claim.usage().wants(), claim.usage().waits(), false, 0, 0);
             return new CatalogueCommand.ClaimSlots(
                     new SlotClaim(
                             claim.graph(),

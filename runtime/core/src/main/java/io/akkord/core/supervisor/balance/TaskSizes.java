@@ -65,7 +65,13 @@ public final class TaskSizes {
         long micros = rationing == Rationing.QUOTA ? Long.MAX_VALUE : boundMicros(task, rationing);
         return micros >= settings.horizonMicros() / 2
                 ? Want.WHOLE
-                : (int) Math.max(1, micros * Want.WHOLE / settings.horizonMicros());
+                : (int) Math.max(1, Math.min(micros, 2 * micros(task)) * Want.WHOLE / settings.horizonMicros());
+    }
+
+    /** Whether the graph's tasks take less than a tenth of the horizon on average. */
+    public boolean areQuick() {
+        long mean = state.costs().overallMicros();
+        return (mean >= 0 ? mean : boundMicros(0, Rationing.CONTENDED)) < settings.horizonMicros() / 10;
     }
 
     /** Returns a time that the task is unlikely to exceed. */

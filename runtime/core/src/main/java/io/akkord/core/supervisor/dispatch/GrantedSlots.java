@@ -207,6 +207,7 @@ public final class GrantedSlots {
                         quotaOnly,
                         List.copyOf(wants),
                         waits,
+                        sizes().areQuick(),
                         state.costs().workMicros(),
                         wants.isEmpty() ? 0 : sizes().remainingMicros());
     }
