@@ -24,6 +24,11 @@ public final class ClusterLoad {
     private volatile Map<String, WorkerLoad> workers = Map.of();
     private volatile long version;
     private final RunTimes runTimes = new RunTimes();
+    private final WorkerHealth health = new WorkerHealth();
+
+    public WorkerHealth health() {
+        return health;
+    }
 
     private final Contention contention = new Contention();
     private volatile Runnable onCapacity = () -> {};

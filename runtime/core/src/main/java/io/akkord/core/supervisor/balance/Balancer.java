@@ -60,7 +60,7 @@ public final class Balancer {
     private final Supplier<GraphLoad> graph;
     private final Neighbours neighbours = new Neighbours();
     private final StalledTasks stalled = new StalledTasks();
-    private final FailingWorkers failing = new FailingWorkers();
+    private final FailingWorkers failing;
     private final SlotOffers offers = new SlotOffers();
     private final Map<Integer, Request> requests = new LinkedHashMap<>();
 
@@ -81,11 +81,13 @@ public final class Balancer {
         this.recorder = recorder;
         this.settings = settings;
         this.graph = graph;
+        this.failing = new FailingWorkers(state, recorder, graph);
     }
 
     /** Lets the graph see the other graphs of its coordinator. A decision must follow each call of {@code onOffer}. */
     public void connect(ClusterLoad cluster, String graphId, Runnable onOffer) {
         neighbours.connect(cluster);
+        failing.connect(cluster.health());
         offers.connect(() -> cluster.open(graphId, onOffer));
     }
 

@@ -129,6 +129,10 @@ final class CoordinatorMeters {
                 "akkord.workers",
                 "Workers that are registered.",
                 () -> workers().get().workers().size());
+        meters.gauge(
+                "akkord.workers.excluded",
+                "Workers that are excluded from an operation which they keep failing.",
+                () -> workers().excluded());
         meters.counter("akkord.workers.lost", "Workers whose lease has expired.", () ->
                 (double) workers().lost());
         meters.gauge(
