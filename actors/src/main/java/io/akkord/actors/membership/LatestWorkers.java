@@ -3,9 +3,12 @@ package io.akkord.actors.membership;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerRotation;
 import io.akkord.core.load.ClusterLoad;
+import io.akkord.core.load.WorkerHealth;
+import io.akkord.execution.clock.AwakeClock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** What the directory of this node last published, for whoever cannot wait for an answer. Safe for use by several threads. */
 public final class LatestWorkers {
@@ -27,6 +30,16 @@ public final class LatestWorkers {
     /** How many workers' leases have run out; those that left in good order do not count. */
     public long lost() {
         return lost.get();
+    }
+
+    /** Counts the registered workers that are excluded from some operation. */
+    public int excluded() {
+        Set<String> ids = loads.health().exclusions(AwakeClock.nanoTime()).stream()
+                .map(WorkerHealth.Exclusion::workerId)
+                .collect(Collectors.toSet());
+        return (int) latest.workers().stream()
+                .filter(worker -> ids.contains(worker.workerId()))
+                .count();
     }
 
     void countLost() {

@@ -83,6 +83,7 @@ public final class LinkMessages {
                 new ToWorker.Release(ints(Integer.MAX_VALUE, 0)),
                 new ToWorker.Cancel(ints()),
                 new ToWorker.Unwanted(7),
+                new ToWorker.ReportRetries(),
                 new ToWorker.Yield(3, new int[] {7, 9}, true),
                 new ToWorker.Retract(7),
                 new ToWorker.HandBack(),

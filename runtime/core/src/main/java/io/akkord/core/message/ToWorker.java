@@ -38,7 +38,8 @@ public sealed interface ToWorker
                 ToWorker.ForgetExchange,
                 ToWorker.FetchInputs,
                 ToWorker.Unwanted,
-                ToWorker.Yield {
+                ToWorker.Yield,
+                ToWorker.ReportRetries {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -199,4 +200,7 @@ public sealed interface ToWorker
      * @param withWaiting whether the tasks that wait for inputs are wanted too, because they would stall next
      */
     record Yield(int request, int[] tasks, boolean withWaiting) implements ToWorker {}
+
+    /** The graph has other workers, so every failed try ends its attempt with {@link ToSupervisor.RetryWanted}. */
+    record ReportRetries() implements ToWorker {}
 }

@@ -4,7 +4,9 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.core.message.Failure;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -24,8 +26,13 @@ public final class RetryTable {
         }
     }
 
+    private static final int MOST_WORKERS = 16;
+
     private final Map<Integer, Retry> byTask = new TreeMap<>();
     private final Map<Integer, Integer> recalls = new TreeMap<>();
+
+    /** This is only advice for placement, so snapshots leave it out. */
+    private final Map<Integer, List<Integer>> failedOn = new TreeMap<>();
 
     public Map<Integer, Retry> byTask() {
         return Collections.unmodifiableMap(byTask);
@@ -41,6 +48,18 @@ public final class RetryTable {
         Retry before = byTask.get(task);
         long since = before == null ? dueMillis - policy.backoffAfter(tries).toMillis() : before.sinceMillis();
         byTask.put(task, new Retry(failures(task) + tries, dueMillis, failure.summary(), since));
+    }
+
+    /** Returns the latest workers on which a task has failed, ending with that of its last try. */
+    public List<Integer> failedOn(int task) {
+        return failedOn.isEmpty() ? List.of() : failedOn.getOrDefault(task, List.of());
+    }
+
+    public void addFailedWorker(int task, int worker) {
+        List<Integer> workers = new ArrayList<>(failedOn(task));
+        workers.removeIf(earlier -> earlier == worker);
+        workers.add(worker);
+        failedOn.put(task, List.copyOf(workers.subList(Math.max(0, workers.size() - MOST_WORKERS), workers.size())));
     }
 
     /** No pause lasts longer than until this wall time. */
@@ -78,6 +97,7 @@ public final class RetryTable {
         if (!isEmpty()) {
             byTask.remove(task);
             recalls.remove(task);
+            failedOn.remove(task);
         }
     }
 

@@ -47,8 +47,12 @@ record GraphBlockers(
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, dispatcher.lackOfWorkers()))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.storeWait().or(unreadable::message)))
                 .or(() -> as(Condition.WAITING, blocking.message().or(dispatcher::waitsFor)))
-                .or(() ->
-                        as(Condition.NONE, links.message().or(stall::fullMemory).or(leaving::message)));
+                .or(() -> as(
+                        Condition.NONE,
+                        links.message()
+                                .or(stall::fullMemory)
+                                .or(leaving::message)
+                                .or(dispatcher.balancer().failing()::message)));
     }
 
     /** Only a graph that counts as running has one; tasks that wait as the program wants hold up no others. */

@@ -85,15 +85,16 @@ final class Inbox {
         waiting.clear();
         reports.close();
         reports.acknowledgeAll();
+        balancer.failing().advance(nowNanos);
     }
 
     private void take(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
         if (message instanceof ToSupervisor.Completed completed) {
             balancer.neighbours().served(session.worker);
-            balancer.failing().completed(session.worker);
+            balancer.failing().completed(session, completed.completions(), nowNanos);
             reports.completed(session.worker, completed.completions());
         } else if (message instanceof ToSupervisor.Failed failed) {
-            balancer.failing().failed(session.worker, nowNanos);
+            balancer.failing().failed(session, failed, nowNanos);
             reports.failed(session.worker, failed, wallMillis);
         } else if (message instanceof ToSupervisor.Executing executing) {
             session.executing = ExecutingTasks.of(executing, nowNanos);
@@ -138,7 +139,7 @@ final class Inbox {
         } else if (message instanceof ToSupervisor.Exposed exposed) {
             calls.exposed(session, exposed);
         } else if (message instanceof ToSupervisor.RetryWanted retry) {
-            balancer.failing().failed(session.worker, nowNanos);
+            balancer.failing().failed(session, retry.failed(), nowNanos);
             retries.wanted(session.worker, retry.failed(), wallMillis);
         } else if (message instanceof ToSupervisor.Kept kept) {
             leaving.kept(session, kept);

@@ -89,11 +89,12 @@ final class BodyCompletion {
         graph.markDirty();
     }
 
-    /** Nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
+    /** The only worker may retry by itself, since nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
     private static boolean mustRecordRetry(TaskRow row) {
         return ClusterFeature.RECORDED_RETRIES.isIn(row.version)
                 && (row.isImpure()
                         || row.hasCalled
+                        || row.graph.reportsRetries
                         || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD)
                                 >= 0);
     }

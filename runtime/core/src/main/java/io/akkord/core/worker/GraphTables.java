@@ -38,6 +38,8 @@ final class GraphTables {
             graph.submittedMillis = use.submittedMillis();
             port.useVersion(graph.id, use.version());
             listCandidates(graph);
+        } else if (message instanceof ToWorker.ReportRetries) {
+            graph.reportsRetries = true;
         } else if (message instanceof ToWorker.EarlierTries earlier) {
             graph.earlierTries.put(earlier.task(), earlier);
         } else if (message instanceof ToWorker.DefineExchange define) {

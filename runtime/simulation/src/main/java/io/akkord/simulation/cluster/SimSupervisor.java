@@ -196,6 +196,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         return Stream.of(
                                 "has diverged",
                                 "not been read",
+                                " is excluded from ",
                                 "the cancellation replaced",
                                 " has failed: ",
                                 SimStorage.UNAVAILABLE)

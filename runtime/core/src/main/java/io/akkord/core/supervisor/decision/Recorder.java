@@ -115,6 +115,17 @@ public final class Recorder {
         }
     }
 
+    /** Stops a worker from retrying tasks by itself, as soon as another worker could take them. */
+    public void askForRetries(WorkerSession session) {
+        if (session.mayRetry
+                && !session.reportsRetries
+                && sessions.all().size() > 1
+                && supports(ClusterFeature.WORKER_HEALTH)) {
+            session.reportsRetries = true;
+            send(session.worker, new ToWorker.ReportRetries());
+        }
+    }
+
     /** Tells those who count on a worker that came back where it is now. */
     public void tellMoved(int worker) {
         peers.forEachWhoKnows(worker, this::introduce);

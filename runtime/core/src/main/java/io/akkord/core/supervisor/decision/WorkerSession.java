@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The supervisor's present link to one worker under one registration, and what was said on it. Not part of the truth. */
 public final class WorkerSession {
 
+    /** All sessions share this set, so the fields that begin with it are replaced instead of changed. */
+    static final BitSet NONE = new BitSet(0);
+
     public final int worker;
     public final WorkerInfo info;
     /** The worker was never told of this graph, so that there is nothing of it there. */
@@ -57,6 +60,15 @@ public final class WorkerSession {
 
     /** Rows whose tasks it does not run for either reason, fused ones included. */
     public final BitSet refusedOperations = new BitSet();
+    /** The operations that it keeps failing, whose tasks it gets only if no other worker can run them. */
+    public BitSet excludedOperations = NONE;
+
+    /** Whether it knows options that allow several tries. */
+    public boolean mayRetry;
+
+    /** Whether it was sent {@link ToWorker.ReportRetries}. */
+    boolean reportsRetries;
+
     /** The call that each of its bodies waits for, by their tasks. */
     public final Map<Integer, Integer> waitsFor = new HashMap<>();
 

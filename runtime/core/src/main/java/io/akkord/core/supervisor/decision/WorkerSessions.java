@@ -1,13 +1,21 @@
 package io.akkord.core.supervisor.decision;
 
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The supervisor's present links to workers, by worker number. Not part of the truth: rebuilt in every life. */
 public final class WorkerSessions {
 
     private final TreeMap<Integer, WorkerSession> byWorker = new TreeMap<>();
+    private Map<String, BitSet> excluded = Map.of();
+
+    /** Is built on first use, which most graphs never get to. */
+    private @Nullable Map<String, WorkerSession> byId;
+
     private long version;
     private long openings;
 
@@ -51,13 +59,43 @@ public final class WorkerSessions {
         return byWorker.get(worker);
     }
 
+    /** Returns the session of a registered worker, whether or not the journal names it. */
+    public @Nullable WorkerSession find(String workerId) {
+        if (byId == null) {
+            byId = all().stream()
+                    .collect(Collectors.toMap(
+                            session -> session.info.workerId(), session -> session, (former, later) -> later));
+        }
+        return byId.get(workerId);
+    }
+
+    /** Takes the operations from which workers are excluded, by the ids of these workers. */
+    public void exclude(Map<String, BitSet> operations) {
+        if (!operations.equals(excluded)) {
+            excluded = operations;
+            all().forEach(this::applyExclusions);
+            version++;
+        }
+    }
+
+    private void applyExclusions(WorkerSession session) {
+        session.excludedOperations = excluded.getOrDefault(session.info.workerId(), WorkerSession.NONE);
+    }
+
+    public boolean hasExclusions() {
+        return !excluded.isEmpty();
+    }
+
     public void put(WorkerSession session) {
+        applyExclusions(session);
+        byId = null;
         byWorker.put(session.worker, session);
         version++;
     }
 
     public void remove(int worker) {
         byWorker.remove(worker);
+        byId = null;
         version++;
     }
 

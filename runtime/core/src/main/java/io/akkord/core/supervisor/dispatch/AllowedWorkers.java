@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which candidates each row of the options table allows, and of these which have the code of an operation. Rows that allow
+ * Which candidates each row of the options table allows, and of these which have the code of an operation. An excluded worker is a member
+ * only if all others are excluded too. Rows that allow
  * the same ones and need the same resources share a set; most allow all. Sets are made when they are first asked for.
  */
 final class AllowedWorkers {
@@ -50,7 +51,7 @@ final class AllowedWorkers {
     private int[] slots = {};
 
     private int[] setOfRow = {};
-    /** Operations that some candidate refuses, and the sets of those that do not, by row of options and operation. */
+    /** Operations that some candidate refuses or is excluded from, and the sets of the others, by row of options and operation. */
     private final BitSet refused = new BitSet();
 
     private final Map<Long, Integer> withCode = new HashMap<>();
@@ -72,7 +73,10 @@ final class AllowedWorkers {
         setOfRow = new int[0];
         withCode.clear();
         refused.clear();
-        live.forEach(session -> refused.or(session.refusedOperations));
+        for (WorkerSession session : live) {
+            refused.or(session.refusedOperations);
+            refused.or(session.excludedOperations);
+        }
         BitSet everybody = new BitSet();
         everybody.set(0, slots.length);
         setFor(everybody, TaskOptions.DEFAULT);
@@ -116,7 +120,10 @@ final class AllowedWorkers {
     }
 
     private BitSet havingCode(int row, int operation) {
-        return allowedBy(state.graph().optionsAt(row), session -> !session.refusedOperations.get(operation));
+        TaskOptions options = state.graph().optionsAt(row);
+        Predicate<WorkerSession> hasCode = session -> !session.refusedOperations.get(operation);
+        BitSet healthy = allowedBy(options, hasCode.and(session -> !session.excludedOperations.get(operation)));
+        return healthy.isEmpty() ? allowedBy(options, hasCode) : healthy;
     }
 
     int setOf(int row) {

@@ -177,6 +177,7 @@ final class DispatchBatch {
             List<TaskOptions> rows = new ArrayList<>();
             for (int row = session.definedOptions; row < options; row++) {
                 rows.add(state.graph().optionsAt(row));
+                session.mayRetry |= state.graph().optionsAt(row).retry().maxTries() > 1;
             }
             recorder.send(worker, new ToWorker.DefineOptions(session.definedOptions, rows));
             session.definedOptions = options;
@@ -185,5 +186,6 @@ final class DispatchBatch {
             session.version = recorder.version();
             recorder.send(worker, new ToWorker.UseVersion(session.version, state.submittedMillis()));
         }
+        recorder.askForRetries(session);
     }
 }

@@ -108,7 +108,8 @@ public final class Speculation {
     private boolean mayRun(WorkerSession session, int task) {
         TaskOptions options = state.graph().options(task);
         return Restrictions.missing(options, session.info).isEmpty()
-                && !session.refusedOperations.get(state.graph().operationRow(task));
+                && !session.refusedOperations.get(state.graph().operationRow(task))
+                && !dispatcher.balancer().failing().avoids(task, session.worker);
     }
 
     private long load(WorkerSession session) {

@@ -68,6 +68,7 @@ final class Losses {
                 retry.dueMillis(),
                 retry.failure(),
                 truth.graph.options(retry.task()).retry());
+        truth.retries.addFailedWorker(retry.task(), retry.worker());
         if (locations.loseAttempt(retry.task(), retry.worker())) {
             locations.queue(retry.task());
         }

@@ -63,6 +63,7 @@ public final class WorkerArrivals {
                 recorder.open(Objects.requireNonNull(sessions.get(worker)));
             }
         }
+        sessions.all().forEach(recorder::askForRetries);
     }
 
     private int numberOf(WorkerInfo info) {

@@ -69,6 +69,9 @@ public final class WorkerGraph {
     /** The {@link ClusterVersion} that the supervisor has named on its present link. */
     public int version = ClusterVersion.OLDEST;
 
+    /** Whether the supervisor places every retry, because it has other workers. */
+    public boolean reportsRetries;
+
     /** Whether the supervisor has asked on its present link for all tasks that have not started. */
     public boolean isHandedBack;
 
