@@ -22,14 +22,17 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.WorkerCommand;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Speaks to a coordinator as a worker does, for one graph: it registers, sends heartbeats, acknowledges frames, reports what is running
+ * Speaks to a coordinator as a worker does: it registers, sends heartbeats, acknowledges frames, reports what is running
  * and completes tasks after their run time. Safe for use by several threads.
  */
 final class StandIn {
@@ -47,12 +50,15 @@ final class StandIn {
     /** What all stand-ins of a JVM share. */
     record Host(ActorSystem<?> system, Route<DirectoryCommand> directory, long coordinatorUid, byte[] result) {}
 
+    private record Link(long epoch, LinkEnd<ToSupervisor, ToWorker> end) {}
+
     private final Host host;
     private final StandInSlots slots;
     private final ActorRef<Object> self;
     private final WorkerInfo info;
     private final CompletableFuture<Long> registration = new CompletableFuture<>();
-    private @Nullable LinkEnd<ToSupervisor, ToWorker> link;
+    private final Map<String, Link> links = new HashMap<>();
+    private final Set<Link> active = new HashSet<>();
     private boolean isLost;
     private long steps;
 
@@ -98,14 +104,27 @@ final class StandIn {
     }
 
     private void receiveFrame(WorkerCommand.SupervisorFrame frame, long now) {
-        LinkEnd<ToSupervisor, ToWorker> end = link == null ? linkFor(frame) : link;
-        link = end;
+        Link link = links.get(frame.graph());
+        if (link == null || link.epoch() < frame.epoch()) {
+            active.remove(link);
+            link = new Link(frame.epoch(), linkFor(frame));
+            links.put(frame.graph(), link);
+        } else if (link.epoch() > frame.epoch()) {
+            return;
+        }
+        active.add(link);
+        LinkEnd<ToSupervisor, ToWorker> end = link.end();
         for (ToWorker order :
                 end.receive(frame.number(), new Payload.Piece(frame.body(), frame.more()), frame.acknowledged(), now)) {
             if (order instanceof ToWorker.Dispatch dispatch) {
-                slots.add(dispatch, now);
+                slots.add(frame.graph(), dispatch, now);
             } else if (order instanceof ToWorker.Retract retract) {
-                end.send(slots.retract(retract.most()));
+                end.send(slots.retract(frame.graph(), retract.most()));
+            } else if (order instanceof ToWorker.Yield request) {
+                end.send(slots.yieldTasks(frame.graph(), request));
+            } else if (order instanceof ToWorker.OpenGraph open && !open.anew()) {
+                // A graph that was passivated has left nothing here.
+                end.send(new ToSupervisor.Inventory(new int[0], new long[0], new int[0], new int[0]));
             }
         }
         end.flush(now);
@@ -136,20 +155,28 @@ final class StandIn {
                                     : new DirectoryCommand.Register(
                                             info, host.coordinatorUid(), ActorRecipient.of(self.narrow())));
         }
-        LinkEnd<ToSupervisor, ToWorker> end = link;
-        if (end == null) {
-            return;
-        }
-        if (slots.isAnyDue(now) && end.hasRoom()) {
-            end.send(slots.complete(now, host.result()));
-            end.flush(now);
+        if (slots.isAnyDue(now) && active.stream().allMatch(link -> link.end().hasRoom())) {
+            send(slots.complete(now, host.result()), now);
         }
         if (steps % STEPS_A_REPORT == 0) {
-            end.send(slots.executing(now));
+            send(slots.executing(now), now);
         }
         if (steps % STEPS_A_TICK == 0) {
-            end.tick(now);
+            if (links.size() > 1) {
+                send(slots.stalled(now), now);
+            }
+            active.forEach(link -> link.end().tick(now));
+            active.removeIf(link -> link.end().isIdle());
         }
+    }
+
+    private void send(Map<String, ToSupervisor> byGraph, long now) {
+        byGraph.forEach((graph, message) -> {
+            Link link = Objects.requireNonNull(links.get(graph));
+            link.end().send(message);
+            link.end().flush(now);
+            active.add(link);
+        });
     }
 
     CompletableFuture<Long> registration() {

@@ -2,6 +2,7 @@ package io.akkord.samples.bench.cluster;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
+import io.akkord.api.Task;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
@@ -15,6 +16,7 @@ import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -28,8 +30,8 @@ import picocli.CommandLine.Option;
         name = "stand-ins",
         description = {
             "Measures a coordinator with thousands of simulated workers.",
-            "The coordinator and its journal are real. The simulated workers send heartbeats and report each task of"
-                    + " one large graph as completed when its run time has passed. The report shows how much of the"
+            "The coordinator and its journal are real. The simulated workers send heartbeats and report each task"
+                    + " as completed when its run time has passed. The report shows how much of the"
                     + " simulated workers' capacity was used."
         })
 public final class StandInsCommand implements Callable<Integer> {
@@ -64,6 +66,12 @@ public final class StandInsCommand implements Callable<Integer> {
             description = "Sets the length of the measurement, in seconds. Default: ${DEFAULT-VALUE}.")
     private int seconds = 30;
 
+    @Option(
+            names = "--graphs",
+            description =
+                    "Divides the tasks among this many graphs, which are submitted at once. Default: ${DEFAULT-VALUE}.")
+    private int graphs = 1;
+
     @Mixin
     private RunOptions run = new RunOptions();
 
@@ -75,6 +83,7 @@ public final class StandInsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Options.requireAtLeast("--workers", workers, 1);
         Options.requireAtLeast("--slots", slots, 1);
+        Options.requireAtLeast("--graphs", graphs, 1);
         Options.requireAtLeast("--task-millis", taskMillis, 1);
         Options.requireAtLeast("--warm-seconds", warmSeconds, 0);
         Options.requireAtLeast("--seconds", seconds, 1);
@@ -86,22 +95,30 @@ public final class StandInsCommand implements Callable<Integer> {
                 .put("benchmark", "stand-ins")
                 .put("workers", workers)
                 .put("slots", slots)
+                .put("graphs", graphs)
                 .put("taskMillis", taskMillis)
                 .put("tasks", tasks);
         try (ProcessCluster cluster =
                         ProcessCluster.start(Plan.of(directory.path(), 0).withFlags(JvmFlags.AS_LAUNCHED));
                 Session session = cluster.connect();
                 StandIns standIns = new StandIns()) {
-            // The graph is compiled first, because the stand-ins share this JVM and its garbage collector.
-            GraphHandle<Long> graph = session.submit(Merge.graph(tasks));
-            graph.status().toCompletableFuture().join();
+            Task<Long> work = Merge.graph((tasks - 1) / graphs + 1);
+            // One large graph is compiled first, because the stand-ins share this JVM and its garbage collector.
+            List<GraphHandle<Long>> submitted = new ArrayList<>(List.of(session.submit(work)));
+            submitted.get(0).status().toCompletableFuture().join();
             standIns.start(cluster.address(), workers, slots, Duration.ofMillis(taskMillis));
-            TimeUnit.SECONDS.sleep(warmSeconds);
+            long warmNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmSeconds);
+            while (submitted.size() < graphs) {
+                submitted.add(session.submit(work));
+            }
+            TimeUnit.NANOSECONDS.sleep(warmNanos - System.nanoTime());
             measure(standIns, new ProcessUsage(List.of(cluster.coordinator().pid())), outcome);
-            graph.result()
-                    .toCompletableFuture()
-                    .orTimeout(END_MINUTES, TimeUnit.MINUTES)
-                    .join();
+            for (GraphHandle<Long> graph : submitted) {
+                graph.result()
+                        .toCompletableFuture()
+                        .orTimeout(END_MINUTES, TimeUnit.MINUTES)
+                        .join();
+            }
             run.print(terminal, outcome.put("lostWorkers", standIns.lost()), directory);
             return standIns.lost() == 0 ? ExitCode.OK : ExitCode.FAILED;
         }
