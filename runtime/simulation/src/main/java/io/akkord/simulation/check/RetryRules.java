@@ -3,6 +3,7 @@ package io.akkord.simulation.check;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -26,6 +27,11 @@ final class RetryRules {
             pausesUntil.put(retry.task(), retry.dueMillis());
         } else if (event instanceof GraphEvent.RetriesExpedited) {
             pausesUntil.clear();
+        } else if (event instanceof GraphEvent.TasksCompleted completed) {
+            // A task whose result is made again has all its tries.
+            Arrays.stream(completed.completions().tasks()).forEach(failures::remove);
+        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
+            Arrays.stream(again.completions().tasks()).forEach(failures::remove);
         } else if (event instanceof GraphEvent.TaskFailed failed) {
             failures.remove(failed.task());
         } else if (event instanceof GraphEvent.TasksDispatched dispatched && !pausesUntil.isEmpty()) {
