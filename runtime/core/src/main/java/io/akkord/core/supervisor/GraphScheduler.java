@@ -161,7 +161,6 @@ public final class GraphScheduler {
                 recorder,
                 reports,
                 adoption,
-                arrivals,
                 stealing,
                 dispatcher.balancer(),
                 changedCode,

@@ -202,8 +202,7 @@ public final class Balancer {
     }
 
     private boolean request(Offer offer, long nowNanos) {
-        WorkerSession target = recorder.sessions()
-                .get(state.workers().find(offer.worker().info().workerId()));
+        WorkerSession target = recorder.sessions().find(offer.worker().info().workerId());
         List<Stall> chosen = target == null || !isLive(target) || failing.contains(target.worker, nowNanos)
                 ? List.of()
                 : choose(stalled.due(offer.requirement()), target);

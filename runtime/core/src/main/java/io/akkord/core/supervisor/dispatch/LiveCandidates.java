@@ -106,7 +106,8 @@ final class LiveCandidates extends TasksToPlace {
             busiest = new MinTree(workers.length);
             workerKeys = new long[0];
             isTouched = new boolean[workers.length];
-            candidates = new int[state.workers().count()];
+            ledger.growWorkers(sessions.limit());
+            candidates = new int[sessions.limit()];
             Arrays.fill(candidates, -1);
             for (int i = 0; i < workers.length; i++) {
                 candidates[workers[i]] = i;

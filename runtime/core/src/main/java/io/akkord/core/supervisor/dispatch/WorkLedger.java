@@ -57,8 +57,13 @@ final class WorkLedger {
         if (state.tasks().capacity() > counted.length) {
             counted = Arrays.copyOf(counted, state.tasks().capacity());
         }
-        if (state.workers().count() > ready.length) {
-            int length = Math.max(state.workers().count(), ready.length * 2);
+        growWorkers(state.workers().count());
+    }
+
+    /** Makes room for the workers with numbers below a limit, which the journal need not name. */
+    void growWorkers(int limit) {
+        if (limit > ready.length) {
+            int length = Math.max(limit, ready.length * 2);
             ready = Arrays.copyOf(ready, length);
             steps = Arrays.copyOf(steps, length);
             waiting = Arrays.copyOf(waiting, length);

@@ -37,7 +37,7 @@ final class EventAppliers {
         on(GraphEvent.EpochStarted.class, lifecycle::started);
         on(GraphEvent.GraphPart.class, segments::part);
         on(GraphEvent.GraphSubmitted.class, segments::submitted);
-        on(GraphEvent.WorkerSeen.class, truth.workers::seen);
+        on(GraphEvent.WorkerSeen.class, this::see);
         on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
         on(GraphEvent.TasksDispatched.class, rows::dispatched);
         on(GraphEvent.TasksCompleted.class, rows::completed);
@@ -177,6 +177,13 @@ final class EventAppliers {
     /** Registers an event that only clusters with this feature record. */
     private <E extends GraphEvent> void on(ClusterFeature feature, Class<E> kind, Consumer<E> applier) {
         on(kind, applier.andThen(applied -> truth.uses(feature)));
+    }
+
+    private void see(GraphEvent.WorkerSeen seen) {
+        if (seen.worker() != truth.workers.count()) {
+            truth.uses(ClusterFeature.ALLOCATION);
+        }
+        truth.workers.seen(seen);
     }
 
     private void requestCleanUp(int vertex) {

@@ -62,7 +62,7 @@ final class SnapshotCodec {
         if (version >= WITH_GROWTH) {
             GrowthSnapshot.write(out, truth);
         }
-        workers(out, truth.workers);
+        truth.workers.writeTo(out);
         tasks(out, truth);
         failure(out, truth);
         SnapshotTail.write(out, truth, version);
@@ -99,16 +99,6 @@ final class SnapshotCodec {
         }
         if (hasSharing) {
             out.text(truth.pool().orElse("")).signed(truth.priority());
-        }
-    }
-
-    private static void workers(PackedWriter out, WorkerTable workers) {
-        out.unsigned(workers.count());
-        for (int worker = 0; worker < workers.count(); worker++) {
-            out.text(workers.id(worker))
-                    .text(workers.node(worker))
-                    .oneByte(workers.isAdopted(worker) ? 1 : 0)
-                    .unsigned(workers.inFlight(worker));
         }
     }
 
@@ -190,7 +180,7 @@ final class SnapshotCodec {
         truth.submittedMillis = in.unsigned();
         truth.endedMillis = in.unsigned();
         segments(in, version, truth, segments);
-        workers(in, truth.workers);
+        truth.workers.readFrom(in);
         tasks(in, truth);
         failure(in, truth);
         SnapshotTail.read(in, truth, version);
@@ -227,17 +217,6 @@ final class SnapshotCodec {
         if (form == WITH_SHARING) {
             truth.options = new GraphEvent.SharingSet(in.text(), (int) in.signed(), truth.weight(), "", 0)
                     .applyTo(truth.options());
-        }
-    }
-
-    private static void workers(PackedReader in, WorkerTable workers) {
-        int count = in.unsignedInt();
-        for (int worker = 0; worker < count; worker++) {
-            workers.add(worker, in.text(), in.text());
-            if (in.oneByte() == 1) {
-                workers.adopt(worker, workers.node(worker));
-            }
-            workers.changeInFlight(worker, in.unsignedInt());
         }
     }
 
