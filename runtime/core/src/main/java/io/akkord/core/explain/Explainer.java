@@ -192,10 +192,8 @@ public final class Explainer implements EventSink {
         if (state == State.WAITING && past.waits().awaits(task) && !past.waits().hasTaken(task)) {
             return "waits " + past.waits().describe(task);
         }
-        return past.adoptedWorkers() == 0
-                ? "no worker was available at the end of the journal"
-                : "all its inputs are recorded; no worker has taken it yet"
-                        + (past.restrictions(task).isEmpty() ? "" : ", and it needs " + past.restrictions(task));
+        return "all its inputs are recorded; no worker has taken it yet"
+                + (past.restrictions(task).isEmpty() ? "" : ", and it needs " + past.restrictions(task));
     }
 
     private String halt(int origin) {

@@ -105,7 +105,7 @@ public record Explanation(
      * @param score the chosen worker's score in the sharding strategy's own unit, where lower is better
      * @param runnerUp the best score among the other workers, or {@link Integer#MAX_VALUE} if there is none
      * @param candidates the chosen worker, followed by other available workers in order of score
-     * @param candidateCount the total number of available workers
+     * @param candidateCount the number of available workers that the journal names, which may omit unused ones
      * @param again the worker that is chosen when the placement is replayed, or an empty string
      * @param end the outcome of the attempt
      * @param endEvent the number of the journal event that ended the attempt

@@ -140,6 +140,7 @@ public final class Profiler implements EventSink {
                 Stream.generate(Work::new).limit(state.workers().count()).toList();
         ran().forEach(task -> work.get(timeline.worker(task)).add(task));
         return IntStream.range(0, work.size())
+                .filter(state.workers()::contains)
                 .mapToObj(worker -> worker(worker, work.get(worker)))
                 .toList();
     }

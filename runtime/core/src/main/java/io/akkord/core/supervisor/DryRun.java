@@ -41,9 +41,12 @@ public final class DryRun {
         scheduler.pauseDispatch(NAME);
         scheduler.start(NAME, wallMillis, 0);
         scheduler.knownDead(Set.copyOf(scheduler.missingWorkers()));
+        this.worker = state.view().workers().count();
+        state.apply(new GraphEvent.WorkerSeen(worker, NAME, NAME));
         scheduler.workers(List.of(WORKER));
         scheduler.decide(0, wallMillis);
-        this.worker = state.view().workers().find(NAME);
+        scheduler.received(worker, new ToSupervisor.Inventory(new int[0], new long[0], new int[0], new int[0]));
+        scheduler.decide(0, wallMillis);
     }
 
     /** Returns the next run of a schedule as a graph of its own; empty for any other graph. */

@@ -14,7 +14,6 @@ import io.akkord.core.supervisor.workers.Adoption;
 import io.akkord.core.supervisor.workers.BrokenLinks;
 import io.akkord.core.supervisor.workers.ChangedCode;
 import io.akkord.core.supervisor.workers.TaskReports;
-import io.akkord.core.supervisor.workers.WorkerArrivals;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +28,6 @@ final class Inbox {
     private final Recorder recorder;
     private final TaskReports reports;
     private final Adoption adoption;
-    private final WorkerArrivals arrivals;
     private final Stealing stealing;
     private final Balancer balancer;
     private final ChangedCode changedCode;
@@ -44,7 +42,6 @@ final class Inbox {
             Recorder recorder,
             TaskReports reports,
             Adoption adoption,
-            WorkerArrivals arrivals,
             Stealing stealing,
             Balancer balancer,
             ChangedCode changedCode,
@@ -58,7 +55,6 @@ final class Inbox {
         this.recorder = recorder;
         this.reports = reports;
         this.adoption = adoption;
-        this.arrivals = arrivals;
         this.stealing = stealing;
         this.balancer = balancer;
         this.changedCode = changedCode;
@@ -120,7 +116,7 @@ final class Inbox {
         if (message instanceof ToSupervisor.Inventory inventory) {
             if (!session.adopted) {
                 adoption.inventory(session, inventory);
-                arrivals.adopted(session);
+                recorder.adopted(session);
             }
         } else if (message instanceof ToSupervisor.InputsUnavailable unavailable) {
             adoption.unavailable(session.worker, unavailable, nowNanos);

@@ -194,7 +194,7 @@ class ExplainerTest {
     @Test
     void whatHasNotRunSaysWhatItWaitsFor() {
         submit(TaskOptions.DEFAULT, NONE, new int[] {0});
-        assertThat(explain("0").reason()).contains("no worker was available");
+        assertThat(explain("0").reason()).contains("no worker has taken it yet");
         join(0);
         assertThat(explain("1").reason()).contains("waits for 1 of its 1 inputs: A.f#0");
         assertThat(explain("1").state()).isEqualTo(State.WAITING);

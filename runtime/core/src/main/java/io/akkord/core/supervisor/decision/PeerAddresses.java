@@ -30,8 +30,8 @@ final class PeerAddresses {
     List<WorkerAddress> before(WorkerSession to, ToWorker message) {
         List<WorkerAddress> addresses = new ArrayList<>();
         for (int source : sources(message)) {
-            if (source >= 0 && source != to.worker && !to.introduced.get(source)) {
-                to.introduced.set(source);
+            if (source >= 0 && source != to.worker && !to.knows(source)) {
+                to.introduce(source);
                 WorkerSession session = sessions.get(source);
                 if (session != null) {
                     addresses.add(address(session));
@@ -61,7 +61,7 @@ final class PeerAddresses {
     void forEachWhoKnows(int worker, Consumer consumer) {
         WorkerSession session = sessions.get(worker);
         for (WorkerSession other : sessions.all()) {
-            if (session != null && other.introduced.get(worker)) {
+            if (session != null && other.knows(worker)) {
                 consumer.accept(other.worker, List.of(address(session)));
             }
         }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.decision;
 
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
@@ -10,6 +11,8 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Collects one {@link Decision}, and is all that changes the truth meanwhile. Every fact is applied as soon as it is
@@ -63,8 +66,30 @@ public final class Recorder {
         truth.beginEvent();
     }
 
+    /** Records a worker that the journal does not name yet. A dispatch that is under construction follows these events. */
+    public void use(WorkerSession session) {
+        if (!session.used) {
+            sessions.use(session);
+            record(new GraphEvent.WorkerSeen(session.worker, session.info.workerId(), session.info.node()));
+            adopted(session);
+        }
+    }
+
+    /** Records that a worker may be given tasks. */
+    public void adopted(WorkerSession session) {
+        WorkerInfo info = session.info;
+        record(new GraphEvent.WorkerAdopted(
+                session.worker,
+                info.node(),
+                info.roles().stream().sorted().toList(),
+                info.slots(),
+                new TreeMap<>(info.resources()),
+                info.memoryBytes()));
+    }
+
     /** Applies one row of a dispatch. */
     public void dispatch(int task, int worker, int attempt, byte reason) {
+        use(Objects.requireNonNull(sessions.get(worker)));
         truth.dispatch(task, worker, attempt, reason);
     }
 
@@ -102,6 +127,7 @@ public final class Recorder {
     /** Links a worker and tells it of the graph, if that has not been done. */
     public void open(WorkerSession session) {
         if (!session.opened) {
+            use(session);
             sessions.open(session);
             instruct(new Instruction.OpenLink(session.worker, session.info));
             instruct(new Instruction.Send(

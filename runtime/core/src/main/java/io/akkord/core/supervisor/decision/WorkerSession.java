@@ -6,21 +6,31 @@ import io.akkord.core.load.Load;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The supervisor's present link to one worker under one registration, and what was said on it. Not part of the truth. */
+/**
+ * The supervisor's present link to one worker under one registration, and what was said on it. Not part of the truth. Every graph has
+ * one for every worker, so the collections are shared and empty until the graph {@linkplain WorkerSessions#use uses} the worker.
+ */
 public final class WorkerSession {
 
-    /** All sessions share this set, so the fields that begin with it are replaced instead of changed. */
+    /** The fields that begin with this set are replaced, and never changed in place. */
     static final BitSet NONE = new BitSet(0);
+
+    private static final ToSupervisor.HeldBack NOTHING_HELD = new ToSupervisor.HeldBack(new int[0], new int[0]);
 
     public final int worker;
     public final WorkerInfo info;
     /** The worker was never told of this graph, so that there is nothing of it there. */
     final boolean anew;
+    /** Whether the journal names the worker, which it does before the worker is told anything. */
+    public boolean used;
+
     /** It was told of the graph. If it is new, with the first that it is told. */
     public boolean opened;
     /**
@@ -32,7 +42,7 @@ public final class WorkerSession {
     public boolean closed;
 
     /** Numbers of the workers that it was named as sources. */
-    final BitSet introduced = new BitSet();
+    private @Nullable BitSet introduced;
     /** It was asked to give tasks back and has not answered. */
     public boolean retracting;
 
@@ -51,15 +61,15 @@ public final class WorkerSession {
     public String storeWait = "";
 
     /** Numbers of workers from which it gets nothing, as far as it has told. */
-    public BitSet unreachable = new BitSet();
+    public BitSet unreachable = NONE;
 
     /** The code there of the operations that it said to be changed, by row. */
-    public final TreeMap<Integer, Long> changedCode = new TreeMap<>();
+    public SortedMap<Integer, Long> changedCode = Collections.emptySortedMap();
     /** Why it could not run a task of a row: it lacks the operation, or cannot decode a value. */
-    public final TreeMap<Integer, String> unusableCode = new TreeMap<>();
+    public SortedMap<Integer, String> unusableCode = Collections.emptySortedMap();
 
     /** Rows whose tasks it does not run for either reason, fused ones included. */
-    public final BitSet refusedOperations = new BitSet();
+    public BitSet refusedOperations = NONE;
     /** The operations that it keeps failing, whose tasks it gets only if no other worker can run them. */
     public BitSet excludedOperations = NONE;
 
@@ -70,12 +80,12 @@ public final class WorkerSession {
     boolean reportsRetries;
 
     /** The call that each of its bodies waits for, by their tasks. */
-    public final Map<Integer, Integer> waitsFor = new HashMap<>();
+    public Map<Integer, Integer> waitsFor = Map.of();
 
     /** By task, the attempt of which it was told that it is unwanted. */
-    public final Map<Integer, Integer> toldUnwanted = new HashMap<>();
+    public Map<Integer, Integer> toldUnwanted = Map.of();
     /** Its tasks that wait for their limits, as far as it has told. */
-    public ToSupervisor.HeldBack heldBack = new ToSupervisor.HeldBack(new int[0], new int[0]);
+    public ToSupervisor.HeldBack heldBack = NOTHING_HELD;
 
     /** Its tasks that pause between two polls, as far as it has told. */
     public Load polling = Load.NONE;
@@ -88,7 +98,7 @@ public final class WorkerSession {
     public int version = ClusterVersion.OLDEST;
 
     /** The exchanges that it knows, as they were last defined to it. */
-    public final TreeMap<Integer, ToWorker.DefineExchange> exchanges = new TreeMap<>();
+    public SortedMap<Integer, ToWorker.DefineExchange> exchanges = Collections.emptySortedMap();
 
     public int definedOperations;
     public int definedOptions;
@@ -97,5 +107,25 @@ public final class WorkerSession {
         this.worker = worker;
         this.info = info;
         this.anew = anew;
+    }
+
+    void use() {
+        used = true;
+        changedCode = new TreeMap<>();
+        unusableCode = new TreeMap<>();
+        exchanges = new TreeMap<>();
+        waitsFor = new HashMap<>();
+        toldUnwanted = new HashMap<>();
+    }
+
+    boolean knows(int source) {
+        return introduced != null && introduced.get(source);
+    }
+
+    void introduce(int source) {
+        if (introduced == null) {
+            introduced = new BitSet();
+        }
+        introduced.set(source);
     }
 }

@@ -1,7 +1,9 @@
 package io.akkord.core.supervisor.decision;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -10,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The supervisor's present links to workers, by worker number. Not part of the truth: rebuilt in every life. */
 public final class WorkerSessions {
 
-    private final TreeMap<Integer, WorkerSession> byWorker = new TreeMap<>();
+    private final List<@Nullable WorkerSession> byWorker = new ArrayList<>();
+    private final TreeMap<Integer, WorkerSession> used = new TreeMap<>();
+    private @Nullable List<WorkerSession> all;
     private Map<String, BitSet> excluded = Map.of();
 
     /** Is built on first use, which most graphs never get to. */
@@ -56,7 +60,7 @@ public final class WorkerSessions {
 
     @Nullable
     public WorkerSession get(int worker) {
-        return byWorker.get(worker);
+        return worker >= 0 && worker < byWorker.size() ? byWorker.get(worker) : null;
     }
 
     /** Returns the session of a registered worker, whether or not the journal names it. */
@@ -89,25 +93,58 @@ public final class WorkerSessions {
     public void put(WorkerSession session) {
         applyExclusions(session);
         byId = null;
-        byWorker.put(session.worker, session);
+        all = null;
+        while (byWorker.size() <= session.worker) {
+            byWorker.add(null);
+        }
+        byWorker.set(session.worker, session);
         version++;
     }
 
     public void remove(int worker) {
-        byWorker.remove(worker);
+        if (get(worker) != null) {
+            byWorker.set(worker, null);
+        }
+        used.remove(worker);
+        all = null;
         byId = null;
         version++;
     }
 
     /** In ascending order of worker number. */
     public Collection<WorkerSession> all() {
-        return byWorker.values();
+        if (all == null) {
+            List<WorkerSession> present = new ArrayList<>(byWorker.size());
+            for (WorkerSession session : byWorker) {
+                if (session != null) {
+                    present.add(session);
+                }
+            }
+            all = present;
+        }
+        return all;
+    }
+
+    /** The journal names this worker. */
+    public void use(WorkerSession session) {
+        session.use();
+        used.put(session.worker, session);
+    }
+
+    /** Returns those that the journal names, in ascending order. The others have neither heard nor said anything. */
+    public Collection<WorkerSession> used() {
+        return used.values();
+    }
+
+    /** Returns a number above that of every session so far. */
+    public int limit() {
+        return byWorker.size();
     }
 
     /** Bytes of results that the adopted workers keep in memory; 0 if one of them does not say. */
     public long memoryBytes() {
         long sum = 0;
-        for (WorkerSession session : byWorker.values()) {
+        for (WorkerSession session : all()) {
             if (session.adopted && session.info.memoryBytes() <= 0) {
                 return 0;
             }
@@ -117,9 +154,9 @@ public final class WorkerSessions {
     }
 
     public int adoptedCount() {
-        int count = 0;
-        for (WorkerSession session : byWorker.values()) {
-            count += session.adopted ? 1 : 0;
+        int count = all().size();
+        for (WorkerSession session : used()) {
+            count -= session.adopted ? 0 : 1;
         }
         return count;
     }

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.collection.IntMap;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.supervisor.decision.Restrictions;
@@ -44,8 +45,8 @@ final class AllowedWorkers {
 
     private final List<CandidateSet> sets = new ArrayList<>();
     private final Map<Key, Integer> index = new HashMap<>();
-    /** For each candidate the sets that it is in. */
-    private final List<IntList> memberships = new ArrayList<>();
+    /** For each candidate the sets that it is in, apart from that of all. Most graphs have no others. */
+    private IntMap<IntList> memberships = new IntMap<>();
 
     private List<WorkerSession> live = List.of();
     private int[] slots = {};
@@ -66,10 +67,7 @@ final class AllowedWorkers {
         slots = slotCounts;
         sets.clear();
         index.clear();
-        memberships.clear();
-        for (int i = 0; i < slots.length; i++) {
-            memberships.add(new IntList(1));
-        }
+        memberships = new IntMap<>();
         setOfRow = new int[0];
         withCode.clear();
         refused.clear();
@@ -95,8 +93,9 @@ final class AllowedWorkers {
 
     /** Updates the candidate's keys in all sets that it is in. */
     void rate(int candidate) {
+        rating.rate(all(), candidate);
         IntList in = memberships.get(candidate);
-        for (int i = 0; i < in.size(); i++) {
+        for (int i = 0; in != null && i < in.size(); i++) {
             CandidateSet set = sets.get(in.get(i));
             int place = set.members.length == slots.length ? candidate : set.place(candidate);
             rating.rate(set, place);
@@ -172,10 +171,21 @@ final class AllowedWorkers {
         for (int place = 0; place < made.members.length; place++) {
             int candidate = made.members[place];
             rating.rate(made, place);
-            memberships.get(candidate).add(sets.size());
+            if (!sets.isEmpty()) {
+                setsOf(candidate).add(sets.size());
+            }
         }
         sets.add(made);
         index.put(key, sets.size() - 1);
         return sets.size() - 1;
+    }
+
+    private IntList setsOf(int candidate) {
+        IntList in = memberships.get(candidate);
+        if (in == null) {
+            in = new IntList(1);
+            memberships.put(candidate, in);
+        }
+        return in;
     }
 }

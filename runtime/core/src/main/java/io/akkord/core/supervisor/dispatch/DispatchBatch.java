@@ -88,6 +88,7 @@ final class DispatchBatch {
     void add(int task, int worker, int rank, byte reason, Placement.Choice choice) {
         Columns columns = open;
         if (columns == null) {
+            recordCandidates();
             recorder.begin();
             columns = new Columns(state);
             open = columns;
@@ -110,6 +111,18 @@ final class DispatchBatch {
         }
         if (message.isFull() || columns.tasks.size() >= MOST_ROWS) {
             close();
+        }
+    }
+
+    /** A strategy that divides the tasks among all workers can be replayed only if the journal names all of them. */
+    private void recordCandidates() {
+        boolean dividesAmongAll =
+                switch (state.options().sharding()) {
+                    case LOCALITY, LEAST_LOADED, HASH -> false;
+                    default -> true;
+                };
+        if (dividesAmongAll && sessions.used().size() < sessions.all().size()) {
+            sessions.all().stream().filter(session -> session.drain == null).forEach(recorder::use);
         }
     }
 

@@ -292,15 +292,6 @@ public final class PlacementReplay {
         return state.tasks().has(task, TaskTable.BARRED);
     }
 
-    /** Workers that could be given tasks, as of the last fact. */
-    public int adoptedWorkers() {
-        int adopted = 0;
-        for (int worker = 0; worker < state.workers().count(); worker++) {
-            adopted += state.workers().isAdopted(worker) ? 1 : 0;
-        }
-        return adopted;
-    }
-
     /** What is expected of the task's run time in microseconds, by what was learnt of its operation; empty if nothing. */
     public Optional<Integer> learntMicros(int task) {
         int micros = state.costs().runMicros(state.graph().operationRow(task), -1);

@@ -35,7 +35,7 @@ final class RemainingWork {
         version = sessions.version();
         openings = sessions.openings();
         told = changed ? left : told;
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             if (session.adopted && session.opened && session.toldMicros != told) {
                 session.toldMicros = told;
                 recorder.send(session.worker, new ToWorker.RemainingWork(told));

@@ -40,7 +40,7 @@ public final class Speculation {
         }
         looked = true;
         lookedAt = nowNanos;
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             ExecutingTasks executing = session.executing;
             for (int i = 0; i < executing.tasks().length; i++) {
                 int task = executing.tasks()[i];

@@ -42,7 +42,7 @@ final class HeldBackTasks {
 
     private Set<Attempt> reported() {
         Set<Attempt> all = new LinkedHashSet<>();
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             for (int i = 0; i < session.heldBack.tasks().length; i++) {
                 all.add(new Attempt(
                         session.heldBack.tasks()[i],

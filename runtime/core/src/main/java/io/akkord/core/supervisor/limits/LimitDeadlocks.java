@@ -52,7 +52,7 @@ final class LimitDeadlocks {
     /** Of tasks that were submitted, and are waited for now. Costs as much as the holders wait for. */
     void failHidden() {
         Map<Integer, Integer> awaited = new TreeMap<>();
-        sessions.all()
+        sessions.used()
                 .forEach(session -> session.waitsFor.forEach((task, call) -> {
                     if (state.attemptAt(task, session.worker) > 0) {
                         awaited.put(task, state.answerOf(call));

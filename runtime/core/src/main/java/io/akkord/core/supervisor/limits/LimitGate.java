@@ -238,7 +238,7 @@ public final class LimitGate implements Gate {
     private void sweep() {
         Stream.concat(lines.values().stream(), groups.values().stream())
                 .forEach(line -> line.passed.removeIf(task -> state.tasks().isFinal(task)
-                        || sessions.all().stream().anyMatch(session -> session.waitsFor.containsKey(task))));
+                        || sessions.used().stream().anyMatch(session -> session.waitsFor.containsKey(task))));
         lines.values().removeIf(Line::isEmpty);
         changed.addAll(lines.values());
         groups.values().removeIf(Line::isEmpty);

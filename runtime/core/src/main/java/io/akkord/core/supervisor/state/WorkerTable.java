@@ -1,5 +1,7 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The workers that a graph has met, by number, with what is dispatched to each and what each holds. */
+/**
+ * The workers that a graph's journal names, by number, with what is dispatched to each and what each holds. The numbers have gaps
+ * where the graph has not used a worker.
+ */
 public final class WorkerTable {
 
     private final List<String> ids = new ArrayList<>();
@@ -32,15 +37,19 @@ public final class WorkerTable {
     }
 
     void add(int worker, String id, String node) {
-        if (worker != ids.size()) {
-            throw new IllegalStateException("worker number " + worker + " follows " + (ids.size() - 1));
+        if (contains(worker)) {
+            throw new IllegalStateException("worker number " + worker + " is given twice");
         }
-        ids.add(id);
+        while (ids.size() <= worker) {
+            ids.add("");
+            nodes.add("");
+        }
+        ids.set(worker, id);
+        nodes.set(worker, node);
         numbers.putIfAbsent(id, worker);
-        nodes.add(node);
         if (ids.size() > inFlight.length) {
-            inFlight = Arrays.copyOf(inFlight, inFlight.length * 2);
-            held = Arrays.copyOf(held, held.length * 2);
+            inFlight = Arrays.copyOf(inFlight, Math.max(ids.size(), inFlight.length * 2));
+            held = Arrays.copyOf(held, inFlight.length);
         }
     }
 
@@ -49,7 +58,9 @@ public final class WorkerTable {
         firstKnown = worker;
         numbers.clear();
         for (int known = worker; known < ids.size(); known++) {
-            numbers.putIfAbsent(ids.get(known), known);
+            if (contains(known)) {
+                numbers.putIfAbsent(ids.get(known), known);
+            }
         }
     }
 
@@ -88,24 +99,38 @@ public final class WorkerTable {
 
     /** Tasks that are dispatched to a worker and not finished. */
     public int inFlight(int worker) {
-        return inFlight[worker];
+        return worker < inFlight.length ? inFlight[worker] : 0;
     }
 
     /** Results that a worker is believed to hold. */
     public int held(int worker) {
-        return held[worker];
+        return worker < held.length ? held[worker] : 0;
     }
 
     /** Whether the graph has anything with the worker. */
     public boolean isInvolved(int worker) {
-        return inFlight[worker] > 0 || held[worker] > 0;
+        return inFlight(worker) > 0 || held(worker) > 0;
     }
 
+    public boolean contains(int worker) {
+        return worker < ids.size() && !ids.get(worker).isEmpty();
+    }
+
+    /** Returns the first number from this one on that a new worker can have. */
+    public int nextFree(int from) {
+        int worker = Math.max(from, firstKnown);
+        while (contains(worker)) {
+            worker++;
+        }
+        return worker;
+    }
+
+    /** Returns the highest recorded number plus one. Unused workers may have higher numbers. */
     public int count() {
         return ids.size();
     }
 
-    /** The number of a worker; -1 if the graph has not met it. */
+    /** The number of a worker; -1 if the journal does not name it. */
     public int find(String id) {
         return numbers.getOrDefault(id, -1);
     }
@@ -121,5 +146,38 @@ public final class WorkerTable {
 
     public String node(int worker) {
         return nodes.get(worker);
+    }
+
+    /** A gap is written as an empty id and its length. */
+    void writeTo(PackedWriter out) {
+        out.unsigned(count());
+        int next = 0;
+        for (int worker = 0; worker < count(); worker++) {
+            if (contains(worker)) {
+                if (worker > next) {
+                    out.text("").unsigned(worker - next);
+                }
+                out.text(id(worker))
+                        .text(node(worker))
+                        .oneByte(isAdopted(worker) ? 1 : 0)
+                        .unsigned(inFlight(worker));
+                next = worker + 1;
+            }
+        }
+    }
+
+    void readFrom(PackedReader in) {
+        int count = in.unsignedInt();
+        while (count() < count) {
+            int worker = count();
+            String id = in.text();
+            if (id.isEmpty()) {
+                worker += in.unsignedInt();
+                id = in.text();
+            }
+            add(worker, id, in.text());
+            adopted.set(worker, in.oneByte() == 1);
+            inFlight[worker] = in.unsignedInt();
+        }
     }
 }

@@ -51,7 +51,7 @@ public final class StallReason {
 
     /** Why a worker is repeating an access to the checkpoint store. */
     public Optional<String> storeWait() {
-        return sessions.all().stream()
+        return sessions.used().stream()
                 .filter(session -> !session.storeWait.isEmpty())
                 .findFirst()
                 .map(session -> "waits for the checkpoint store on " + session.info.node() + ": " + session.storeWait
@@ -65,6 +65,9 @@ public final class StallReason {
 
     /** Why all workers go slowly; said only if nothing stands in the way that will not pass by itself. */
     public Optional<String> fullMemory() {
+        if (sessions.used().size() < sessions.all().size()) {
+            return Optional.empty();
+        }
         List<WorkerSession> adopted =
                 sessions.all().stream().filter(session -> session.adopted).toList();
         boolean isDone = state.unfinished() == 0 && state.counts().reruns() == 0;

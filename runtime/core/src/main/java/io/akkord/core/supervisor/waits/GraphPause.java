@@ -67,7 +67,7 @@ public final class GraphPause {
         if (state.pause().isEmpty()) {
             return;
         }
-        for (WorkerSession session : recorder.sessions().all()) {
+        for (WorkerSession session : recorder.sessions().used()) {
             if (session.adopted && !session.recalled && state.workers().inFlight(session.worker) > 0) {
                 session.recalled = true;
                 recorder.send(session.worker, new ToWorker.Recall());

@@ -38,7 +38,8 @@ public final class BrokenLinks {
     public void reported(WorkerSession session, ToSupervisor.Unreachable report) {
         BitSet now = new BitSet();
         for (String workerId : report.workerIds()) {
-            int worker = state.workers().find(workerId);
+            WorkerSession other = sessions.find(workerId);
+            int worker = other != null ? other.worker : state.workers().find(workerId);
             if (worker >= 0) {
                 now.set(worker);
             }
@@ -46,7 +47,7 @@ public final class BrokenLinks {
         BitSet news = (BitSet) now.clone();
         news.andNot(session.unreachable);
         session.unreachable = now;
-        if (sessions.all().stream().allMatch(each -> each.unreachable.isEmpty())) {
+        if (sessions.used().stream().allMatch(each -> each.unreachable.isEmpty())) {
             readers.clear();
             contested.clear();
         }
@@ -152,7 +153,7 @@ public final class BrokenLinks {
 
     /** What people are told; empty if all workers reach each other. */
     public Optional<String> message() {
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             for (int other = session.unreachable.nextSetBit(0);
                     other >= 0;
                     other = session.unreachable.nextSetBit(other + 1)) {
@@ -169,7 +170,7 @@ public final class BrokenLinks {
     }
 
     private String more() {
-        long pairs = sessions.all().stream()
+        long pairs = sessions.used().stream()
                 .flatMapToInt(session -> session.unreachable.stream()
                         .filter(other -> sessions.get(other) != null)
                         .filter(other -> session.worker < other || !misses(other, session.worker)))

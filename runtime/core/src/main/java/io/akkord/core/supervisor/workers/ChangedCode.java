@@ -83,13 +83,13 @@ public final class ChangedCode {
     }
 
     private void refuse(WorkerSession session) {
-        session.refusedOperations.clear();
+        BitSet refused = new BitSet();
         for (int row = 0; row < state.graph().operationCount() && !session.changedCode.isEmpty(); row++) {
-            boolean step =
-                    Arrays.stream(state.graph().operationAt(row).steps()).anyMatch(session.refusedOperations::get);
-            session.refusedOperations.set(row, step || session.changedCode.containsKey(row));
+            boolean step = Arrays.stream(state.graph().operationAt(row).steps()).anyMatch(refused::get);
+            refused.set(row, step || session.changedCode.containsKey(row));
         }
-        session.unusableCode.keySet().forEach(session.refusedOperations::set);
+        session.unusableCode.keySet().forEach(refused::set);
+        session.refusedOperations = refused;
         sessions.changed();
     }
 
@@ -181,7 +181,7 @@ public final class ChangedCode {
     /** What code the linked workers have, of changed operations. */
     private Map<Integer, NavigableSet<Long>> present() {
         Map<Integer, NavigableSet<Long>> present = new TreeMap<>();
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             session.changedCode.forEach((row, fingerprint) -> {
                 if (fingerprint != InstanceReferences.MISSING) {
                     present.computeIfAbsent(row, r -> new TreeSet<>()).add(fingerprint);
@@ -222,7 +222,9 @@ public final class ChangedCode {
     /** Follows each dispatch; whether it has accepted a change, so that further tasks can be dispatched. */
     public boolean advance(DeployPolicy policy, long wallMillis) {
         if (compares) {
-            sessions.all().stream().filter(session -> session.adopted).forEach(this::defineAll);
+            sessions.all().stream()
+                    .filter(session -> session.adopted && (session.used || session.drain == null))
+                    .forEach(this::defineAll);
         }
         if (!(policy.acceptsChangedCode() || state.hasReplacedCode())
                 || triedAt == sessions.version()
@@ -310,7 +312,7 @@ public final class ChangedCode {
         for (int row = 0; row < state.graph().operationCount(); row++) {
             table.add(state.graph().operationAt(row));
         }
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             session.changedCode.keySet().removeAll(accepted.keySet());
             session.unusableCode.clear();
             refuse(session);

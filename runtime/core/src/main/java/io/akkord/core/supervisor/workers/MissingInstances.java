@@ -13,7 +13,7 @@ final class MissingInstances {
     /** @param rows the operations that no worker runs */
     static Optional<String> message(GraphView state, WorkerSessions sessions, BitSet rows) {
         return rows.stream()
-                .filter(row -> sessions.all().stream()
+                .filter(row -> sessions.used().stream()
                         .anyMatch(session -> session.changedCode.getOrDefault(row, 0L) == InstanceReferences.MISSING))
                 .mapToObj(row -> state.graph().operationAt(row))
                 .findFirst()

@@ -80,7 +80,10 @@ final class UnusableCode {
 
     private void refuse(WorkerSession session, int row, String reason) {
         if (session.unusableCode.putIfAbsent(row, reason) == null) {
-            session.refusedOperations.set(row);
+            BitSet refused = new BitSet();
+            refused.or(session.refusedOperations);
+            refused.set(row);
+            session.refusedOperations = refused;
             sessions.changed();
             recorder.instruct(new Instruction.Warn(reason));
             if (state.hasReplacedCode()) {
@@ -105,12 +108,12 @@ final class UnusableCode {
 
     /** Whether the graph is in its first life, and has all workers that it has ever had. */
     static boolean isAsSubmitted(GraphView state, WorkerSessions sessions) {
-        return state.epoch() <= 1 && state.workers().count() <= sessions.all().size();
+        return state.epoch() <= 1 && sessions.limit() <= sessions.all().size();
     }
 
     /** What the graph's status says if tasks of these rows wait for it. */
     static Optional<String> message(WorkerSessions sessions, BitSet rows) {
-        return sessions.all().stream()
+        return sessions.used().stream()
                 .flatMap(session -> session.unusableCode.entrySet().stream())
                 .filter(each -> rows.get(each.getKey()))
                 .findFirst()

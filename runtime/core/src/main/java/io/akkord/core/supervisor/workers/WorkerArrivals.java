@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.workers;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToWorker;
@@ -13,11 +14,9 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -33,6 +32,9 @@ public final class WorkerArrivals {
     private final Recorder recorder;
     private final TaskReports reports;
 
+    /** No number is given twice in one life, even if it was never recorded. */
+    private int nextNumber;
+
     public WorkerArrivals(GraphView state, WorkerSessions sessions, Recorder recorder, TaskReports reports) {
         this.state = state;
         this.sessions = sessions;
@@ -42,49 +44,50 @@ public final class WorkerArrivals {
 
     /** Takes the present list of registered workers. */
     public void registered(List<WorkerInfo> present) {
-        Map<String, WorkerInfo> byId = new HashMap<>();
+        Map<String, WorkerInfo> byId = new LinkedHashMap<>(2 * present.size());
         present.forEach(info -> byId.put(info.workerId(), info));
         for (WorkerSession session : List.copyOf(sessions.all())) {
             WorkerInfo now = byId.get(session.info.workerId());
             if (now == null || now.registration() != session.info.registration()) {
                 // With a new registration but the same actor system, its lease had ended: it was given up before.
                 close(session.worker, now == null || now.incarnation() == session.info.incarnation());
+            } else {
+                byId.remove(now.workerId());
             }
         }
-        for (WorkerInfo info : present) {
-            boolean known = state.workers().find(info.workerId()) >= 0;
-            boolean hasFormerCode = !known && state.workers().findAny(info.workerId()) >= 0;
-            int worker = numberOf(info);
-            if (sessions.get(worker) == null) {
-                begin(worker, info, known);
-            }
-            if (hasFormerCode) {
-                // It drops its attempts now, whether or not it is given new ones.
-                recorder.open(Objects.requireNonNull(sessions.get(worker)));
-            }
-        }
-        sessions.all().forEach(recorder::askForRetries);
+        byId.values().forEach(this::begin);
+        sessions.used().forEach(recorder::askForRetries);
     }
 
-    private int numberOf(WorkerInfo info) {
+    private void begin(WorkerInfo info) {
         int worker = state.workers().find(info.workerId());
         if (worker < 0) {
-            worker = state.workers().count();
-            recorder.record(new GraphEvent.WorkerSeen(worker, info.workerId(), info.node()));
+            beginAnew(info);
+        } else {
+            recorder.open(resume(worker, info));
+            recorder.tellMoved(worker);
         }
-        return worker;
     }
 
-    /** A worker that the journal does not name was never told of the graph, and is when there is something to tell. */
-    private void begin(int worker, WorkerInfo info, boolean known) {
-        WorkerSession session = new WorkerSession(worker, info, !known);
+    private WorkerSession resume(int worker, WorkerInfo info) {
+        WorkerSession session = new WorkerSession(worker, info, false);
         sessions.put(session);
-        if (known) {
+        sessions.use(session);
+        return session;
+    }
+
+    /** A worker that the journal does not name was never told of the graph. It is recorded when there is something to tell. */
+    private void beginAnew(WorkerInfo info) {
+        WorkerSession session = new WorkerSession(state.workers().nextFree(nextNumber), info, true);
+        nextNumber = session.worker + 1;
+        sessions.put(session);
+        sessions.adopt(session);
+        if (state.workers().findAny(info.workerId()) >= 0) {
+            // It has the former code, and drops its attempts now, whether or not it is given new ones.
             recorder.open(session);
-            recorder.tellMoved(worker);
-        } else {
-            sessions.adopt(session);
-            adopted(session);
+        } else if (!recorder.supports(ClusterFeature.ALLOCATION)) {
+            // Older nodes cannot read a journal whose numbers have gaps.
+            recorder.use(session);
         }
     }
 
@@ -92,6 +95,9 @@ public final class WorkerArrivals {
         WorkerSession session = sessions.get(worker);
         ExecutingTasks executing = session == null ? ExecutingTasks.NOTHING : session.executing;
         sessions.remove(worker);
+        if (!state.workers().contains(worker)) {
+            return;
+        }
         reports.forgetWorker(worker);
         recorder.instruct(new Instruction.CloseLink(worker));
         if (lost) {
@@ -109,30 +115,16 @@ public final class WorkerArrivals {
             int worker = state.workers().findAny(info.workerId());
             WorkerSession session = worker < 0 ? null : sessions.get(worker);
             if (worker >= 0 && (session == null || session.info.registration() != info.registration())) {
-                session = new WorkerSession(worker, info, false);
-                session.opened = true;
-                sessions.put(session);
+                resume(worker, info).opened = true;
                 recorder.instruct(new Instruction.OpenLink(worker, info));
             }
         }
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             if (session.opened && !session.closed) {
                 session.closed = true;
                 recorder.send(session.worker, new ToWorker.CloseGraph());
             }
         }
-    }
-
-    /** A worker has answered with its inventory, or has none: from now on it may be given tasks. */
-    public void adopted(WorkerSession session) {
-        WorkerInfo info = session.info;
-        recorder.record(new GraphEvent.WorkerAdopted(
-                session.worker,
-                info.node(),
-                info.roles().stream().sorted().toList(),
-                info.slots(),
-                new TreeMap<>(info.resources()),
-                info.memoryBytes()));
     }
 
     /** Gives up all workers with what they have of the graph. */

@@ -78,7 +78,9 @@ public final class WorkerDrain {
 
     private DrainProgress begin(WorkerSession session) {
         DrainProgress progress = sessions.leave(session);
-        recorder.record(new GraphEvent.WorkerLeaving(session.worker));
+        if (session.used) {
+            recorder.record(new GraphEvent.WorkerLeaving(session.worker));
+        }
         tell(session, new ToWorker.HandBack());
         return progress;
     }
@@ -254,7 +256,7 @@ public final class WorkerDrain {
     /** What people are told: who leaves, and what keeps it. */
     public Optional<String> message() {
         StringBuilder text = new StringBuilder();
-        for (WorkerSession session : sessions.all()) {
+        for (WorkerSession session : sessions.used()) {
             DrainProgress progress = session.drain;
             if (progress != null) {
                 text.append(text.isEmpty() ? "" : "; ").append("worker ").append(session.info.node());

@@ -99,7 +99,7 @@ final class ExplanationText {
         if (byStrategy && !attempt.again().equals(attempt.worker())) {
             line("asked again    the strategy chooses " + (attempt.again().isEmpty() ? "no worker" : attempt.again())
                     + ": it also depends on its earlier choices, which the journal does not record,"
-                    + " and on the load of other graphs");
+                    + " on unused workers, and on the load of other graphs");
         }
         if (chosen.isEmpty()) {
             line("difference     according to the journal, the chosen worker was not available for tasks");
