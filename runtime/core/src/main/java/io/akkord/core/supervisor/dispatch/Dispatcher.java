@@ -351,16 +351,17 @@ public final class Dispatcher {
      * least loaded allowed worker, whatever its credit.
      */
     private boolean chooseForQueued(DispatchPolicy plan, int task) {
-        if (links.concerns(task) || balancer.failing().concerns(task)) {
+        int kept = plan.candidates.candidate(balancer.destination(task));
+        if (links.concerns(task) || (kept < 0 && balancer.failing().concerns(task))) {
+            IntPredicate isInReach = worker -> !links.partsFromReader(task, worker);
             int near = plan.candidates.leastLoadedOfAll(
-                    task,
-                    worker -> !(links.concerns(task) && links.partsFromReader(task, worker))
-                            && !balancer.failing().avoids(task, worker));
+                    task, isInReach.and(worker -> !balancer.failing().avoids(task, worker)));
+            // A result that its reader cannot fetch would be made again and again.
+            near = near >= 0 ? near : plan.candidates.leastLoadedOfAll(task, isInReach);
             if (near >= 0) {
                 return choice.choose(near, plan.candidates.startMicros(near), Long.MAX_VALUE);
             }
         }
-        int kept = plan.candidates.candidate(balancer.destination(task));
         if (kept >= 0 && plan.candidates.allows(kept, task)) {
             return choice.choose(kept, 0, Long.MAX_VALUE);
         }
