@@ -138,15 +138,14 @@ final class CoordinatorMeters {
         meters.gauge(
                 "akkord.expected.work.seconds",
                 "Expected run time of all unfinished tasks.",
-                () -> demands().stream().mapToDouble(Demand::workMicros).sum() / 1e6);
+                () -> statistics().demands().stream()
+                                .mapToDouble(Demand::workMicros)
+                                .sum()
+                        / 1e6);
         meters.gauge(
                 "akkord.desired.workers",
                 "Workers that the graphs of this coordinator could keep busy.",
-                () -> DesiredWorkers.of(demands(), slotsEach(), DesiredWorkers.USUAL_TARGET));
-    }
-
-    private List<Demand> demands() {
-        return graphs().map(GraphMetrics::demand).toList();
+                () -> DesiredWorkers.of(statistics().desiredSlots(DesiredWorkers.USUAL_TARGET), slotsEach()));
     }
 
     /** New workers are taken to be like those that there are, or else like one with the settings of this node. */
