@@ -14,8 +14,6 @@ import io.akkord.actors.statistics.GraphMetrics;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.AkkordException;
-import io.akkord.core.scaling.Demand;
-import io.akkord.core.scaling.DesiredWorkers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,14 +43,14 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
         Statistics statistics = Statistics.get(system);
         statistics.keep();
         List<GraphMetrics> graphs = List.copyOf(statistics.graphs());
+        double slots = statistics.desiredSlots(target);
         statistics.unknownDemand().ifPresent(why -> {
             throw new AkkordException("the coordinator at " + Addresses.of(system.address())
                     + " cannot determine how many workers it needs, because " + why);
         });
-        List<Demand> demands = graphs.stream().map(GraphMetrics::demand).toList();
         boolean idle = worker.get().filter(figures -> figures.tasks() == 0).isPresent();
         return new Workload(
-                DesiredWorkers.slots(demands, target),
+                slots,
                 idle ? List.of(Addresses.of(system.address())) : List.of(),
                 graphs.stream().anyMatch(graph -> graph.tasks().heldAlone() > 0));
     }

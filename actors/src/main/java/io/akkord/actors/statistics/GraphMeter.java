@@ -5,6 +5,7 @@ import io.akkord.actors.statistics.Statistics.AttemptEnd;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.explain.OperationNames;
+import io.akkord.core.load.RunTimes;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -16,7 +17,12 @@ import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.trace.Tracing;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What one supervisor tells of its graph: the facts that it has recorded, and from time to time where the tasks stand. */
@@ -24,14 +30,12 @@ public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
     private static final int TASKS_A_SECOND = UsageMeter.TASKS_A_SECOND;
 
-    /** What the next supervisor of the graph needs in order not to take long tasks for new ones. */
-    record Estimate(WorkSurvey survey, long movedNanos) {}
-
     private final Statistics statistics;
     private final GraphId id;
     private final GraphView state;
     private final GraphScheduler scheduler;
     private final SchedulerSettings settings;
+    private final RunTimes runTimes;
     private final List<OperationTimes.@Nullable Times> byOperation = new ArrayList<>();
     private @Nullable WorkSurvey survey;
 
@@ -39,19 +43,24 @@ public final class GraphMeter {
     private boolean rests;
 
     private int secondsToNext;
-    private long movedNanos;
+
+    /** When each of the tasks began that occupy a slot. Other threads read it. */
+    private volatile Map<Integer, Long> runningSince = new ConcurrentHashMap<>();
 
     public GraphMeter(
-            ActorSystem<?> system, GraphId id, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
+            ActorSystem<?> system,
+            GraphId id,
+            GraphView state,
+            GraphScheduler scheduler,
+            SchedulerSettings settings,
+            RunTimes runTimes) {
+        this.runTimes = runTimes;
         this.statistics = Statistics.get(system);
         this.state = state;
         this.scheduler = scheduler;
         this.settings = settings;
         this.id = id;
-        statistics.gaps.estimate(id.value()).ifPresent(left -> {
-            survey = left.survey();
-            movedNanos = left.movedNanos();
-        });
+        this.survey = statistics.gaps.estimate(id.value()).orElse(null);
         noteRest();
     }
 
@@ -101,6 +110,22 @@ public final class GraphMeter {
     private void count(AttemptEnd end, Completions batch) {
         statistics.count(end, batch.count());
         statistics.operations().add(batch, this::timesOf);
+        if (!runningSince.isEmpty()) {
+            Arrays.stream(batch.tasks()).forEach(runningSince::remove);
+        }
+        statistics.busy.ended(
+                IntStream.range(0, batch.count())
+                        .filter(row -> !isStep(batch.tasks()[row]))
+                        .mapToLong(row -> 1000L * batch.runMicros()[row]),
+                AwakeClock.nanoTime());
+    }
+
+    private boolean isStep(int task) {
+        return state.graph().operation(task).isStep();
+    }
+
+    LongStream runningSince() {
+        return runningSince.values().stream().mapToLong(Long::longValue);
     }
 
     private OperationTimes.Times timesOf(int task) {
@@ -120,24 +145,25 @@ public final class GraphMeter {
         if (!statistics.isKept() || !state.isBegun() || state.isEnded()) {
             return;
         }
+        Map<Integer, Long> running = scheduler.progress().runningSince();
         if (survey == null || --secondsToNext < 0) {
-            survey = look(survey);
+            survey = look(running);
             secondsToNext = state.tasks().count() / TASKS_A_SECOND;
         }
+        running.keySet().removeIf(this::isStep);
+        runningSince = new ConcurrentHashMap<>(running);
         GraphStatus status = scheduler.status(id);
         statistics.noteStatus(status, 0);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));
         statistics.gaps.close(id.value());
     }
 
-    private WorkSurvey look(@Nullable WorkSurvey before) {
-        long now = AwakeClock.nanoTime();
-        if (before == null
-                || before.dispatched() == 0
-                || before.completed() < state.counts().recorded()) {
-            movedNanos = now;
-        }
-        return WorkSurvey.of(state, settings, scheduler.waits()::holds, (now - movedNanos) / 1_000);
+    private WorkSurvey look(Map<Integer, Long> running) {
+        return WorkSurvey.of(
+                state,
+                settings,
+                scheduler.waits()::holds,
+                WorkSurvey.guesses(state, running, runTimes, statistics.longestRuns, AwakeClock.nanoTime()));
     }
 
     public void stop() {
@@ -146,7 +172,7 @@ public final class GraphMeter {
         if (last != null
                 && !rests
                 && (last.demand().runnable() > 0 || last.tasks().heldAlone() > 0)) {
-            statistics.gaps.interrupted(id.value(), new Estimate(last.tasks(), movedNanos), AwakeClock.nanoTime());
+            statistics.gaps.interrupted(id.value(), last.tasks(), AwakeClock.nanoTime());
         }
         statistics.graphs.remove(this);
     }

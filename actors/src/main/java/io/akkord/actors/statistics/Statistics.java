@@ -6,8 +6,14 @@ import akka.actor.typed.ExtensionId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.allocation.PoolUse;
 import io.akkord.core.quota.Accounts;
+import io.akkord.core.scaling.BusySlots;
+import io.akkord.core.scaling.Demand;
 import io.akkord.core.scaling.DemandGaps;
+import io.akkord.core.scaling.DesiredWorkers;
+import io.akkord.core.scaling.LongestRuns;
+import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import io.akkord.execution.clock.AwakeClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
 
 /** What the supervisors of one actor system have done, and where their graphs stand. Nothing is counted before {@link #keep}. */
 public final class Statistics implements Extension {
@@ -32,7 +39,9 @@ public final class Statistics implements Extension {
     }
 
     final Map<GraphMeter, GraphMetrics> graphs = new ConcurrentHashMap<>();
-    final DemandGaps<GraphMeter.Estimate> gaps = new DemandGaps<>();
+    final DemandGaps<WorkSurvey> gaps = new DemandGaps<>();
+    final BusySlots busy = new BusySlots();
+    final LongestRuns longestRuns = new LongestRuns();
     final Set<JournalMeter> damaged = ConcurrentHashMap.newKeySet();
     private final OperationTimes operations = new OperationTimes();
     private final JournalWrites journal = new JournalWrites(AwakeClock::nanoTime);
@@ -112,6 +121,23 @@ public final class Statistics implements Extension {
     /** Of the graphs that are under way here, as each was last looked at. */
     public List<GraphMetrics> graphs() {
         return List.copyOf(graphs.values());
+    }
+
+    /** Returns the work of the graphs here, and where the allocator is, that of the queued graphs without a supervisor. */
+    public List<Demand> demands() {
+        return Stream.concat(
+                        graphs.values().stream().map(GraphMetrics::demand),
+                        poolUse.stream()
+                                .map(pool -> new Demand(pool.passivatedMicros(), (int)
+                                        Math.min(Integer.MAX_VALUE, pool.passivatedTasks()))))
+                .toList();
+    }
+
+    /** Returns the slots that would do this work in the given time, or those that are busy if they are more. */
+    public double desiredSlots(Duration target) {
+        double busySlots =
+                busy.mean(graphs.keySet().stream().flatMapToLong(GraphMeter::runningSince), AwakeClock.nanoTime());
+        return DesiredWorkers.slots(demands(), busySlots, target);
     }
 
     /** Returns why {@link #graphs} may lack work at this moment. */

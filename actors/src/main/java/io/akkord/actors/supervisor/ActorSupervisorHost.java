@@ -89,7 +89,13 @@ final class ActorSupervisorHost implements SupervisorHost {
     }
 
     private GraphMeter newMeter() {
-        return new GraphMeter(context.getSystem(), id, state.view(), supervisor.scheduler(), settings.scheduling());
+        return new GraphMeter(
+                context.getSystem(),
+                id,
+                state.view(),
+                supervisor.scheduler(),
+                settings.scheduling(),
+                workers.loads().runTimes());
     }
 
     @Override

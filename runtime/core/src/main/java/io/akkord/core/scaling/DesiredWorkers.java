@@ -6,23 +6,17 @@ import java.util.Collection;
 /**
  * The number of workers that would do the expected work in a given time. A graph asks for its work divided by that time, in
  * slots, but for no more than it has tasks that can run: a long chain needs one. The shares of all graphs are added before they
- * are rounded up, so that many small graphs ask for one worker together. It has no memory: whoever acts on it does the damping.
+ * are rounded up, so that many small graphs ask for one worker together. The slots that are busy are always asked for,
+ * because a cluster that keeps up with its arrivals has no queue. Whoever acts on the number does the damping.
  */
 public final class DesiredWorkers {
     /** Work that is over sooner would be done before a new worker has started and joined. */
     public static final Duration USUAL_TARGET = Duration.ofSeconds(30);
 
-    private DesiredWorkers() {}
+    /** Completions are reported with a varying delay, which must not round a fully busy worker up to two. */
+    private static final double BUSY_TOLERANCE = 0.05;
 
-    /**
-     * Zero only if no task can run.
-     *
-     * @param slotsEach of a worker, at least 1
-     * @param target in which the work is to be done, at least a microsecond
-     */
-    public static int of(Collection<Demand> graphs, double slotsEach, Duration target) {
-        return of(slots(graphs, target), slotsEach);
-    }
+    private DesiredWorkers() {}
 
     /** The workers that have so many slots; none for 0 or fewer. */
     public static int of(double slots, double slotsEach) {
@@ -30,10 +24,11 @@ public final class DesiredWorkers {
     }
 
     /** Above zero if any task can run. Those of several coordinators may be added. */
-    public static double slots(Collection<Demand> graphs, Duration target) {
+    public static double slots(Collection<Demand> graphs, double busySlots, Duration target) {
         double targetMicros = target.toNanos() / 1_000.0;
-        return graphs.stream()
+        double forWork = graphs.stream()
                 .mapToDouble(graph -> Math.min(graph.runnable(), Math.max(1, graph.workMicros()) / targetMicros))
                 .sum();
+        return Math.max(forWork, busySlots - BUSY_TOLERANCE);
     }
 }

@@ -11,7 +11,7 @@ class DesiredWorkersTest {
     private static final long SECOND = 1_000_000;
 
     private static int desired(double slotsEach, Demand... graphs) {
-        return DesiredWorkers.of(List.of(graphs), slotsEach, Duration.ofSeconds(30));
+        return DesiredWorkers.of(DesiredWorkers.slots(List.of(graphs), 0, Duration.ofSeconds(30)), slotsEach);
     }
 
     @Test

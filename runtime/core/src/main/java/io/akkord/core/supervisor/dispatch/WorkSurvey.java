@@ -1,10 +1,16 @@
 package io.akkord.core.supervisor.dispatch;
 
+import io.akkord.core.load.RunTimes;
 import io.akkord.core.scaling.Demand;
+import io.akkord.core.scaling.LongestRuns;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 
 /**
  * Where the tasks of a graph stand, and what they ask of workers. Each task is in one of the five counts; one that runs again is
@@ -22,15 +28,37 @@ public record WorkSurvey(
      * Looks at every task once, and changes nothing.
      *
      * @param awaits whether a task waits for something outside of its graph
-     * @param silentMicros how long workers have had tasks without completing one. Dispatched tasks of which nothing else is known
-     *     are taken to need at least that long, or long ones would ask for no worker before the first has ended
+     * @param guesses the run times of operations that the graph has not completed yet, by row; 0 if nothing is known
      */
-    public static WorkSurvey of(GraphView state, SchedulerSettings settings, IntPredicate awaits, long silentMicros) {
-        Count count = new Count(state, settings, awaits, silentMicros);
+    public static WorkSurvey of(
+            GraphView state, SchedulerSettings settings, IntPredicate awaits, IntToLongFunction guesses) {
+        Count count = new Count(state, settings, awaits, guesses);
         for (int task = 0; task < state.tasks().count(); task++) {
             count.add(task);
         }
         return count.result();
+    }
+
+    /**
+     * Guesses run times by what other graphs have shown, and by how long tasks have been running. Without the latter, long tasks
+     * would ask for no worker before the first has ended.
+     *
+     * @param runningSince when each running task of this graph began
+     */
+    public static IntToLongFunction guesses(
+            GraphView state, Map<Integer, Long> runningSince, RunTimes ended, LongestRuns running, long nowNanos) {
+        Map<Integer, Long> longest = new HashMap<>();
+        runningSince.forEach(
+                (task, since) -> longest.merge(state.graph().operationRow(task), (nowNanos - since) / 1000, Math::max));
+        Map<Integer, Long> found = new HashMap<>();
+        return operation -> found.computeIfAbsent(operation, row -> {
+            String key = RunTimes.key(state.graph(), row);
+            long own = longest.getOrDefault(row, 0L);
+            Optional<RunTimes.Estimate> known = ended.of(key);
+            long least =
+                    known.filter(RunTimes.Estimate::isReliable).isPresent() ? own : running.longest(key, own, nowNanos);
+            return Math.max(least, known.map(RunTimes.Estimate::meanMicros).orElse(0L));
+        });
     }
 
     private static final class Count {
@@ -42,7 +70,7 @@ public record WorkSurvey(
         private final TaskTable tasks;
         private final ExpectedCosts costs;
         private final IntPredicate awaits;
-        private final long silentMicros;
+        private final IntToLongFunction guesses;
         private int waiting;
         private int ready;
         private int dispatched;
@@ -54,12 +82,12 @@ public record WorkSurvey(
         private boolean someAtLimit;
         private double workMicros;
 
-        Count(GraphView state, SchedulerSettings settings, IntPredicate awaits, long silentMicros) {
+        Count(GraphView state, SchedulerSettings settings, IntPredicate awaits, IntToLongFunction guesses) {
             this.state = state;
             this.tasks = state.tasks();
             this.costs = new ExpectedCosts(state, settings);
             this.awaits = awaits;
-            this.silentMicros = silentMicros;
+            this.guesses = guesses;
             costs.grow();
         }
 
@@ -78,11 +106,10 @@ public record WorkSurvey(
 
         private void addDispatched(int task) {
             dispatched++;
-            boolean runs = tasks.openInputs(task) == 0 && !waitsForCall(task);
-            if (runs) {
+            if (tasks.openInputs(task) == 0 && !waitsForCall(task)) {
                 addRunnable(task);
             }
-            addWork(task, Math.max(costs.runMicros(task), runs && costs.isGuess(task) ? silentMicros : 0));
+            addWork(task);
         }
 
         private void addRunnable(int task) {
@@ -93,7 +120,12 @@ public record WorkSurvey(
             }
         }
 
-        private void addWork(int task, long micros) {
+        private void addWork(int task) {
+            int operation = state.graph().operationRow(task);
+            boolean isKnown = state.costs().runMicros(operation, -1) >= 0
+                    || state.graph().options(task).expectedRun().isPresent();
+            long guess = isKnown ? 0 : guesses.applyAsLong(operation);
+            long micros = guess > 0 ? guess : costs.runMicros(task);
             workMicros += state.graph().operation(task).isStep() ? micros / (double) STEPS_A_SLOT : (double) micros;
         }
 
@@ -106,7 +138,7 @@ public record WorkSurvey(
         }
 
         private void addUndispatched(int task) {
-            addWork(task, costs.runMicros(task));
+            addWork(task);
             if (tasks.openInputs(task) > 0 || awaits.test(task)) {
                 waiting++;
                 return;

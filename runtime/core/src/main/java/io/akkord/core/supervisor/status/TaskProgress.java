@@ -2,13 +2,16 @@ package io.akkord.core.supervisor.status;
 
 import io.akkord.api.TaskStatus;
 import io.akkord.api.TaskStatus.State;
+import io.akkord.core.supervisor.decision.ExecutingTasks;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Where single tasks stand, by the truth and by what workers told of their bodies. For the scheduler's thread. */
 public final class TaskProgress {
@@ -30,6 +33,22 @@ public final class TaskProgress {
         return ResultLookup.vertex(state, name).stream()
                 .mapToObj(vertex -> status(name, vertex))
                 .toList();
+    }
+
+    /** Returns when each running body began, by task. Workers do not report those that have just begun. */
+    public Map<Integer, Long> runningSince() {
+        Map<Integer, Long> since = new TreeMap<>();
+        for (WorkerSession session : sessions.used()) {
+            ExecutingTasks told = session.executing;
+            for (int i = 0; i < told.tasks().length; i++) {
+                int task = told.tasks()[i];
+                if (state.isAttemptAt(task, told.attempts()[i], session.worker)
+                        && !session.waitsFor.containsKey(task)) {
+                    since.put(task, told.startedNanos()[i]);
+                }
+            }
+        }
+        return since;
     }
 
     /** The tasks from a number on, as many as fit into a message. */

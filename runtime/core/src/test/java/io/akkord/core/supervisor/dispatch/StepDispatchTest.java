@@ -113,7 +113,7 @@ class StepDispatchTest {
         submit(2, 250, EFFECT);
         bench.join("a");
 
-        assertThat(WorkSurvey.of(bench.view(), SchedulerSettings.USUAL, task -> false, 0)
+        assertThat(WorkSurvey.of(bench.view(), SchedulerSettings.USUAL, task -> false, operation -> 0)
                         .demand()
                         .runnable())
                 .isEqualTo(2 + 3);

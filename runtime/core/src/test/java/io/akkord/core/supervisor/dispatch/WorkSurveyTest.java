@@ -10,9 +10,11 @@ import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.load.RunTimes;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.scaling.Demand;
+import io.akkord.core.scaling.LongestRuns;
 import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import java.time.Duration;
@@ -26,9 +28,27 @@ class WorkSurveyTest {
 
     private final SchedulerBench bench = new SchedulerBench();
 
-    private WorkSurvey survey(long silentMicros) {
+    private final RunTimes ended = new RunTimes();
+    private final LongestRuns running = new LongestRuns();
+
+    private WorkSurvey survey(long nowMicros) {
+        return survey(bench, nowMicros);
+    }
+
+    private static void runFirstTask(SchedulerBench graph) {
+        graph.scheduler.received(
+                graph.join("a"), new ToSupervisor.Executing(new int[] {0}, new int[] {1}, new int[] {0}, false));
+        graph.decide();
+    }
+
+    private WorkSurvey survey(SchedulerBench graph, long nowMicros) {
         SchedulerSettings settings = new SchedulerSettings(1000, 500_000, 0);
-        return WorkSurvey.of(bench.view(), settings, bench.scheduler.waits()::holds, silentMicros);
+        return WorkSurvey.of(
+                graph.view(),
+                settings,
+                graph.scheduler.waits()::holds,
+                WorkSurvey.guesses(
+                        graph.view(), graph.scheduler.progress().runningSince(), ended, running, 1000 * nowMicros));
     }
 
     private void submit(Task<?> task) {
@@ -68,9 +88,26 @@ class WorkSurveyTest {
     }
 
     @Test
-    void silenceCountsUntilATaskOfTheOperationHasEnded() {
-        bench.submit(NONE, NONE);
-        bench.join("a");
+    void timeInAQueueIsNotRunTime() {
+        bench.submit(NONE).join("a");
+        assertThat(survey(MINUTE)).isEqualTo(survey(0));
+    }
+
+    @Test
+    void aQueuedGraphExpectsWhatOtherGraphsHaveShown() {
+        SchedulerBench queued = new SchedulerBench().submit(NONE);
+        runFirstTask(bench.submit(NONE));
+        assertThat(survey(MINUTE).demand())
+                .isEqualTo(survey(queued, MINUTE).demand())
+                .isEqualTo(new Demand(MINUTE, 1));
+
+        ended.learn(RunTimes.key(bench.view().graph(), 0), 2_000_000, 100);
+        assertThat(survey(queued, MINUTE).demand()).as("beside one straggler").isEqualTo(new Demand(2_000_000, 1));
+    }
+
+    @Test
+    void theLongestRunCountsUntilATaskOfTheOperationHasEnded() {
+        runFirstTask(bench.submit(NONE, NONE));
         assertThat(survey(MINUTE).demand()).isEqualTo(new Demand(2 * MINUTE, 2));
 
         bench.complete("a", Completions.INLINE, 0);
