@@ -365,7 +365,9 @@ final class LiveCandidates extends TasksToPlace {
         settle();
         int best = -1;
         for (int member : allowed.get(setOf(task)).members) {
-            if (wanted.test(workers[member]) && (best < 0 || keys[member] < keys[best])) {
+            boolean isBetter =
+                    best < 0 || (ledger.isStep(task) ? steps(member) < steps(best) : keys[member] < keys[best]);
+            if (isBetter && wanted.test(workers[member])) {
                 best = member;
             }
         }
