@@ -7,6 +7,7 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.state.GraphView;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,8 @@ public final class Speculation {
         }
         looked = true;
         lookedAt = nowNanos;
-        for (WorkerSession session : sessions.used()) {
+        // A copy may go to a worker that was not used before.
+        for (WorkerSession session : List.copyOf(sessions.used())) {
             ExecutingTasks executing = session.executing;
             for (int i = 0; i < executing.tasks().length; i++) {
                 int task = executing.tasks()[i];

@@ -8,11 +8,13 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.dispatch.PlacementReplay;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,26 @@ class UnusedWorkersTest {
         GraphState restored = GraphState.fromSnapshot(bench.state.toSnapshot());
         assertThat(restored.view().workers().find("w3")).isEqualTo(3);
         assertThat(restored.toSnapshot()).isEqualTo(bench.state.toSnapshot());
+    }
+
+    @Test
+    void aCopyOfAStragglerCanGoToAnUnusedWorker() {
+        SchedulerBench bench = cluster(3, ClusterVersion.NEWEST)
+                .submit(
+                        TaskOptions.DEFAULT.withExpectedRun(Duration.ofSeconds(1)),
+                        GraphOptions.DEFAULT.withSpeculation(2),
+                        false,
+                        NONE,
+                        NONE,
+                        NONE);
+        int straggler = bench.dispatched("w0").get(0);
+
+        bench.now += 10_000_000_000L;
+        bench.scheduler.received(
+                0, new ToSupervisor.Executing(new int[] {straggler}, new int[] {1}, new int[] {10_000_000}, false));
+        bench.decide();
+
+        assertThat(bench.dispatched("w2")).containsExactly(straggler);
     }
 
     @ParameterizedTest
