@@ -109,6 +109,13 @@ final class Books {
             graph.seat().pool().passivatedMicros += sign * graph.usage.remainingMicros();
             graph.seat().pool().passivatedTasks +=
                     sign * graph.usage.wants().stream().mapToLong(Want::tasks).sum();
+            graph.seat().pool().unknownTasks += sign
+                    * graph.usage.wants().stream()
+                            .filter(want -> want.micros() == 0)
+                            .mapToLong(Want::tasks)
+                            .sum();
+        } else if (sign > 0) {
+            graph.usage.wants().forEach(graph.seat().pool()::learn);
         }
     }
 

@@ -18,6 +18,11 @@ final class PoolAccount {
     long passivatedTasks;
     long passivatedMicros;
 
+    /** The passivated tasks whose run time was unknown. They are taken to be like those that live graphs now wait with. */
+    long unknownTasks;
+
+    private double typicalMicros;
+
     PoolAccount(String name, Pool settings, Stride.Clock clock) {
         this.name = name;
         this.settings = settings;
@@ -33,6 +38,12 @@ final class PoolAccount {
     void leave(PriorityLevel level) {
         if (--level.members == 0) {
             levels.remove(level.priority);
+        }
+    }
+
+    void learn(Want want) {
+        if (want.micros() > 0) {
+            typicalMicros += (want.micros() - typicalMicros) / (typicalMicros == 0 ? 1 : 16);
         }
     }
 
@@ -54,6 +65,11 @@ final class PoolAccount {
 
     PoolUse use() {
         return new PoolUse(
-                name, settings, (double) used.slots() / Want.WHOLE, queuedGraphs, passivatedTasks, passivatedMicros);
+                name,
+                settings,
+                (double) used.slots() / Want.WHOLE,
+                queuedGraphs,
+                passivatedTasks,
+                passivatedMicros + (long) (unknownTasks * typicalMicros));
     }
 }

@@ -5,7 +5,7 @@ package io.akkord.core.allocation;
  *
  * @param tasks an upper bound of their number
  * @param size how much of a grant one task uses up, which is less than {@link #WHOLE} only if it is known to be short
- * @param micros the expected run time
+ * @param micros the expected run time, or 0 if it is unknown
  * @param priority the task's own priority
  */
 public record Want(SlotShape shape, int tasks, int size, long micros, int priority) {

@@ -33,6 +33,7 @@ class AllocatorTest {
     private long now;
     private int submissions;
     private boolean quick;
+    private long micros = 1_000_000;
 
     /** Stands for a supervisor, whose tasks run until the test ends them. */
     private final class Job {
@@ -53,11 +54,11 @@ class AllocatorTest {
         }
 
         SlotClaim claim() {
-            List<Want> wants = ready > 0 ? List.of(new Want(shape, ready, Want.WHOLE, 1_000_000, 0)) : List.of();
+            List<Want> wants = ready > 0 ? List.of(new Want(shape, ready, Want.WHOLE, micros, 0)) : List.of();
             return new SlotClaim(
                     name,
                     entitlement,
-                    new SlotUsage(List.copyOf(running), 0, wants, false, quick, 0, ready * 1_000_000L),
+                    new SlotUsage(List.copyOf(running), 0, wants, false, quick, 0, ready * micros),
                     true,
                     answer.allocator(),
                     lastGrant);
@@ -230,6 +231,16 @@ class AllocatorTest {
 
         assertThat(start("second", "ada", SLOT, 5).answer.contended()).isFalse();
         assertThat(start("third", "ben", SLOT, 5).answer.contended()).isTrue();
+    }
+
+    @Test
+    void workThatWasParkedWithoutAnEstimateGetsThatOfLiveGraphs() {
+        micros = 0;
+        allocator.park(new Job("early", "ada", SLOT, 10).claim(), now);
+        micros = 500;
+        start("live", "ada", SLOT, 1);
+
+        assertThat(allocator.eachSecond(now).get(0).passivatedMicros()).isEqualTo(5_000);
     }
 
     @ParameterizedTest

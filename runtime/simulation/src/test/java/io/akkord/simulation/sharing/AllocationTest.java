@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.allocation.Pool;
 import io.akkord.core.load.GraphOrdering;
@@ -272,5 +273,18 @@ class AllocationTest {
                 .run();
 
         assertThat(report.graphs()).allMatch(graph -> graph.ended().toMillis() < 5_400);
+    }
+
+    @Test
+    void retriesAvoidABrokenWorkerAndStayWithinTheirQuota() {
+        Job patient = batch("ada", 10, 200).withTasks(task -> task.withRetry(RetryPolicy.tries(2)));
+        SharingReport report = SharingScenario.on(3, 2)
+                .quota("ada", 3)
+                .breakDown(ZERO, 0)
+                .submit(SECOND, 2, patient)
+                .run();
+
+        assertThat(report.startsOn(0)).isNotEmpty();
+        assertThat(report.graphs()).allMatch(graph -> graph.outcome() == GraphStatus.State.COMPLETED);
     }
 }

@@ -48,6 +48,7 @@ public final class TaskSizes {
         }
     }
 
+    /** Returns the expected run time, or 0 if nothing is known. */
     public long micros(int task) {
         Optional<Duration> hint = state.graph().options(task).expectedRun();
         if (hint.isPresent()) {
@@ -57,7 +58,7 @@ public final class TaskSizes {
         long own = state.costs().runMicros(operation, -1);
         return own >= 0
                 ? own
-                : earlier(operation).map(RunTimes.Estimate::meanMicros).orElse(settings.guessMicros());
+                : earlier(operation).map(RunTimes.Estimate::meanMicros).orElse(0L);
     }
 
     /** Returns how much of a grant a task uses up. */

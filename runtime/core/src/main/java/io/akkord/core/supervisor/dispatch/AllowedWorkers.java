@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Which candidates each row of the options table allows, and of these which have the code of an operation. An excluded worker is a member
@@ -29,6 +30,9 @@ final class AllowedWorkers {
     static final int ALL = 0;
 
     private static final int UNKNOWN = -1;
+
+    /** Bounds the memory of sets if tasks fail on very many workers, in which case avoiding one is of little use. */
+    private static final int MOST_AVOIDING_SETS = 128;
 
     private record Key(BitSet members, Footprint footprint) {}
 
@@ -116,6 +120,16 @@ final class AllowedWorkers {
                 : withCode.computeIfAbsent(
                         (long) row << 32 | operation,
                         key -> setFor(havingCode(row, operation), state.graph().optionsAt(row)));
+    }
+
+    /** Returns a set without the candidates that a task avoids, unless none would be left. */
+    int without(int set, IntStream avoided, TaskOptions options) {
+        BitSet members = new BitSet();
+        Arrays.stream(get(set).members).forEach(members::set);
+        avoided.forEach(members::clear);
+        boolean isAffordable =
+                sets.size() < MOST_AVOIDING_SETS || index.containsKey(new Key(members, get(set).footprint));
+        return members.isEmpty() || !isAffordable ? set : setFor(members, options);
     }
 
     private BitSet havingCode(int row, int operation) {

@@ -67,6 +67,9 @@ final class DispatchPolicy implements StateWatcher {
         this.bySet = new WaitingTasks(state, order, ranks);
         this.steps = new WaitingTasks(state, order, ranks);
         this.candidates = new LiveCandidates(state, settings, costs, ledger, byWorker);
+        candidates.avoid(task -> state.retries().failedOn(task).stream()
+                .mapToInt(Integer::intValue)
+                .filter(worker -> order.isNew(task) && balancer.failing().avoids(task, worker)));
         appended(0);
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
             if (state.tasks().has(task, TaskTable.DISPATCHED)) {

@@ -157,10 +157,7 @@ public final class Dispatcher {
 
     /** A result that is computed again needs no grant, because the tasks that wait for it may hold all slots. */
     private boolean needsGrant(int task) {
-        return !state.tasks().isFinal(task)
-                && !policy().ledger.isStep(task)
-                && !links.concerns(task)
-                && !balancer.failing().concerns(task);
+        return !state.tasks().isFinal(task) && !policy().ledger.isStep(task) && !links.concerns(task);
     }
 
     /** A body that has made calls would be replayed, and a task with limits would lose its permits, so these leave only for a free slot. */

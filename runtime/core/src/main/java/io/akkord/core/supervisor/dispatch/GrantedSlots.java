@@ -147,7 +147,7 @@ public final class GrantedSlots {
             budget.left += (credit == Credit.IDLE && budget.unopened.poll() != null ? Want.WHOLE : 0) - size(task);
             plan().held
                     .granted(
-                            plan().candidates.worker(candidate),
+                            plan().candidates.session(candidate),
                             size(task),
                             plan().candidates.fetchMicros(task),
                             nowNanos);

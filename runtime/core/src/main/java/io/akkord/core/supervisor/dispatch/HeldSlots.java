@@ -60,8 +60,9 @@ final class HeldSlots {
     }
 
     /** A task is about to be dispatched on a grant. */
-    void granted(int worker, int size, long fetchMicros, long nowNanos) {
-        Entry entry = entry(worker, nowNanos);
+    void granted(WorkerSession session, int size, long fetchMicros, long nowNanos) {
+        int worker = session.worker;
+        Entry entry = byWorker.computeIfAbsent(worker, any -> new Entry(session.info.workerId(), nowNanos));
         entry.size = ledger.ready(worker) == 0 ? size : Math.max(entry.size, size);
         entry.grantedNanos = nowNanos;
         entry.quietFromNanos = Math.max(entry.quietFromNanos, nowNanos + 10 * fetchMicros * 1_000);

@@ -14,7 +14,9 @@ import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,7 @@ final class LiveCandidates extends TasksToPlace {
     private Neighbours neighbours = new Neighbours();
     private Neighbours.Worker[] others = {};
     private boolean followsLoad;
+    private IntFunction<IntStream> avoided = task -> IntStream.empty();
     private long[] workerKeys = {};
 
     /** While this is set, grants are the only credit. */
@@ -85,6 +88,11 @@ final class LiveCandidates extends TasksToPlace {
     void beside(Neighbours graphs, boolean strategyFollowsLoad) {
         neighbours = graphs;
         followsLoad = strategyFollowsLoad;
+    }
+
+    /** Takes the workers that are left out of the set of a task that has failed before. */
+    void avoid(IntFunction<IntStream> workersByTask) {
+        avoided = workersByTask;
     }
 
     void ration(@Nullable GrantedSlots slotsGranted) {
@@ -311,7 +319,13 @@ final class LiveCandidates extends TasksToPlace {
 
     /** The candidates that a task's options allow, by number. */
     int setOf(int task) {
-        return allowed.setOf(state.graph().optionsRow(task), state.graph().operationRow(task));
+        int set = allowed.setOf(state.graph().optionsRow(task), state.graph().operationRow(task));
+        return state.retries().failedOn(task).isEmpty()
+                ? set
+                : allowed.without(
+                        set,
+                        avoided.apply(task).map(this::candidate).filter(candidate -> candidate >= 0),
+                        state.graph().options(task));
     }
 
     int setOfRow(int row) {
