@@ -16,6 +16,12 @@ final class WorkerFactsV1 {
         all.writes(1, GraphEvent.WorkerLost.class, WorkerLost.class, WorkerLost::of, WorkerLost::event);
         all.writes(1, GraphEvent.WorkerLeaving.class, WorkerLeaving.class, WorkerLeaving::of, WorkerLeaving::event);
         all.writes(1, GraphEvent.TasksRetracted.class, TasksRetracted.class, TasksRetracted::of, TasksRetracted::event);
+        all.writes(
+                1,
+                GraphEvent.EffectsRecalled.class,
+                EffectsRecalled.class,
+                EffectsRecalled::of,
+                EffectsRecalled::event);
         all.writes(1, GraphEvent.ResultsMissing.class, ResultsMissing.class, ResultsMissing::of, ResultsMissing::event);
         all.writes(1, GraphEvent.ResultsAdopted.class, ResultsAdopted.class, ResultsAdopted::of, ResultsAdopted::event);
     }
@@ -60,6 +66,16 @@ final class WorkerFactsV1 {
 
         GraphEvent.WorkerLost event() {
             return new GraphEvent.WorkerLost(worker, tasks, executing);
+        }
+    }
+
+    record EffectsRecalled(int[] tasks) {
+        static EffectsRecalled of(GraphEvent.EffectsRecalled e) {
+            return new EffectsRecalled(e.tasks());
+        }
+
+        GraphEvent.EffectsRecalled event() {
+            return new GraphEvent.EffectsRecalled(tasks);
         }
     }
 

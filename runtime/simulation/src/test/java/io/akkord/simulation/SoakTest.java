@@ -51,6 +51,10 @@ class SoakTest {
             assertThat(rare.violation()).as(soak.commandFor(seed)).isEmpty();
             rare.events().forEach(event -> happened.add(event.getClass()));
         }
+        Soak crowded = new Soak(FaultSet.CROWDED);
+        for (long seed = 1; !happened.contains(GraphEvent.EffectsRecalled.class) && seed <= MOST_SEEDS; seed++) {
+            crowded.run(seed).events().forEach(event -> happened.add(event.getClass()));
+        }
         assertThat(blamed).as("bodies that ran when their worker was lost").isPositive();
         assertThat(copied).as("copies of stragglers").isPositive();
         assertThat(happened)

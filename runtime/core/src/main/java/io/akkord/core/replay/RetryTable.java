@@ -82,6 +82,11 @@ public final class RetryTable {
         return recalls.containsKey(task) && recalls.get(task) + failures(task) == attempts;
     }
 
+    /** Whether all of an effect's attempts were taken back. That stays known after it is cancelled. */
+    public boolean hasNeverBegun(int task, int attempts) {
+        return !recalls.isEmpty() && failures(task) == 0 && isRecalled(task, attempts);
+    }
+
     public boolean isEmpty() {
         return byTask.isEmpty() && recalls.isEmpty();
     }

@@ -72,7 +72,7 @@ public final class DryRun {
     public int begin(int task) {
         int attempt = state().tasks().attempt(task) + 1;
         state.beginEvent();
-        state.dispatch(task, worker, attempt, GraphEvent.TasksDispatched.REASON_FIRST);
+        state.dispatch(task, worker, attempt);
         return attempt;
     }
 

@@ -88,6 +88,8 @@ final class ChoiceRules {
             betweenTries.set(retry.task());
         } else if (event instanceof GraphEvent.TasksRetracted retracted && journal.isPaused()) {
             Arrays.stream(retracted.tasks()).forEach(betweenTries::set);
+        } else if (event instanceof GraphEvent.EffectsRecalled recalled) {
+            Arrays.stream(recalled.tasks()).forEach(betweenTries::set);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
             Arrays.stream(revived.tasks()).forEach(suspended::remove);
         }

@@ -14,6 +14,7 @@ import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.TasksByWorker;
 import io.akkord.core.supervisor.decision.WorkerSession;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
@@ -273,6 +274,12 @@ public final class Balancer {
         // The retraction of a paused graph's task already counts as a recall.
         if (tasks.length == 0 || state.pause().isPresent()) {
             return;
+        }
+        int[] effects = Arrays.stream(tasks)
+                .filter(task -> state.graph().options(task).effect())
+                .toArray();
+        if (effects.length > 0) {
+            recorder.record(new GraphEvent.EffectsRecalled(effects));
         }
         neighbours.left(source.worker, nowNanos);
         for (int task : tasks) {

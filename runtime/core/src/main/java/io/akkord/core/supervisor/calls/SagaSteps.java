@@ -69,7 +69,7 @@ final class SagaSteps {
         Map<CallId, Integer> started = new LinkedHashMap<>();
         for (Place step : steps) {
             int task = state.calledTasks().vertex(step);
-            if (task >= 0 && state.tasks().attempt(task) > 0) {
+            if (task >= 0 && state.mayHaveBegun(task)) {
                 started.put(step.call(), task);
             }
         }

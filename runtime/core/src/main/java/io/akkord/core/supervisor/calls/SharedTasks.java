@@ -49,7 +49,7 @@ record SharedTasks(GraphView state, FutureChanges futures, Choices choices) {
         int result = state.calledTasks().result(reuse.earlier());
         boolean isEffect =
                 tasks.optionsTable().get(tasks.options()[reuse.index()]).effect();
-        boolean mayHaveActed = (isEffect && task >= 0 && state.tasks().attempt(task) > 0)
+        boolean mayHaveActed = (isEffect && task >= 0 && state.mayHaveBegun(task))
                 || state.calledTasks().hasProducedEffects(task);
         OptionalInt origin = FailureOrigin.of(state, result);
         boolean hasFailed = origin.isPresent() && state.halt(origin.getAsInt()) == TaskTable.FAILED;

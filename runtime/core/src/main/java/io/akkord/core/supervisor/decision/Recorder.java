@@ -88,9 +88,9 @@ public final class Recorder {
     }
 
     /** Applies one row of a dispatch. */
-    public void dispatch(int task, int worker, int attempt, byte reason) {
+    public void dispatch(int task, int worker, int attempt) {
         use(Objects.requireNonNull(sessions.get(worker)));
-        truth.dispatch(task, worker, attempt, reason);
+        truth.dispatch(task, worker, attempt);
     }
 
     /** Applies one row of first completions, or of such that came again. */

@@ -94,7 +94,7 @@ final class DispatchBatch {
             open = columns;
         }
         int attempt = state.tasks().attempt(task) + 1;
-        recorder.dispatch(task, worker, attempt, reason);
+        recorder.dispatch(task, worker, attempt);
         columns.tasks.add(task);
         columns.workers.add(worker);
         columns.attempts.add(attempt);

@@ -86,8 +86,7 @@ public final class PlacementReplay {
                 truth.dispatch(
                         dispatched.tasks()[row],
                         dispatched.workers()[row],
-                        dispatched.attempts()[row],
-                        dispatched.reasons()[row]);
+                        dispatched.attempts()[row]);
             }
         } else {
             truth.apply(event);

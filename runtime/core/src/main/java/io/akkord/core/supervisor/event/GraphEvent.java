@@ -164,7 +164,7 @@ public sealed interface GraphEvent {
         /** The try before it failed, and its retry was recorded. */
         public static final byte REASON_RETRY = 5;
 
-        /** The task had stalled, and its worker has given it back. If it is an effect, the attempt before this one never began. */
+        /** The task had stalled, and its worker has given it back.  */
         public static final byte REASON_MOVED = 6;
     }
 
@@ -173,6 +173,9 @@ public sealed interface GraphEvent {
 
     /** A worker gave tasks back that it had not started, to be dispatched anew: these attempts end without blame. */
     record TasksRetracted(int worker, int[] tasks) implements GraphEvent {}
+
+    /** The worker of these retracted effects has confirmed that they had not begun, so a cancellation can still prevent them. */
+    record EffectsRecalled(int[] tasks) implements GraphEvent {}
 
     /** Results of recorded tasks were made again. */
     record ResultsRecomputed(int[] workers, Completions completions) implements GraphEvent {}

@@ -71,6 +71,8 @@ final class EventAppliers {
         on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
         on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
         on(GraphEvent.TasksRetracted.class, losses::retract);
+        on(ClusterFeature.ALLOCATION, GraphEvent.EffectsRecalled.class, recalled -> Arrays.stream(recalled.tasks())
+                .forEach(truth.retries::recalled));
         on(GraphEvent.ResultsMissing.class, losses::miss);
         on(GraphEvent.ResultsAdopted.class, losses::adopt);
         on(GraphEvent.ExecutingDied.class, truth.deaths::record);

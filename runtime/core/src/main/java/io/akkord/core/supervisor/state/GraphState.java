@@ -48,8 +48,8 @@ public final class GraphState {
     }
 
     /** Applies one row of a dispatch. */
-    public void dispatch(int task, int worker, int attempt, byte reason) {
-        appliers.rows().dispatch(task, worker, attempt, reason);
+    public void dispatch(int task, int worker, int attempt) {
+        appliers.rows().dispatch(task, worker, attempt);
     }
 
     /** Applies one row of first completions. */

@@ -96,7 +96,9 @@ final class GraphTruth implements GraphView {
 
     /** A task has ended: its tries do not count any more, and nobody waits for what they have computed. */
     void noteEnd(int task) {
-        retries.forget(task);
+        if (!retries.hasNeverBegun(task, tasks.attempt(task))) {
+            retries.forget(task);
+        }
         cleanUps.ended(task);
         if (!calls().isEmpty() && calls().lastBy(task) != CallTable.NONE) {
             calls().computedBy(task).forEach(pending::advance);

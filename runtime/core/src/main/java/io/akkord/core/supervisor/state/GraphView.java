@@ -240,6 +240,11 @@ public interface GraphView extends Vertices {
                 .max();
     }
 
+    /** Whether a worker was given the task, and has not given it back unstarted. */
+    default boolean mayHaveBegun(int task) {
+        return tasks().attempt(task) > 0 && !retries().hasNeverBegun(task, tasks().attempt(task));
+    }
+
     /** Whether a worker was given a try of this effect, and no failure of that try is recorded. */
     default boolean hasOpenTryOfEffect(int task) {
         return graph().options(task).effect()

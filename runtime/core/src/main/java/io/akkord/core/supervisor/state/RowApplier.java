@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -26,7 +25,7 @@ final class RowApplier {
 
     void dispatched(GraphEvent.TasksDispatched event) {
         for (int i = 0; i < event.tasks().length; i++) {
-            dispatch(event.tasks()[i], event.workers()[i], event.attempts()[i], event.reasons()[i]);
+            dispatch(event.tasks()[i], event.workers()[i], event.attempts()[i]);
         }
     }
 
@@ -42,14 +41,10 @@ final class RowApplier {
         }
     }
 
-    void dispatch(int task, int worker, int attempt, byte reason) {
+    void dispatch(int task, int worker, int attempt) {
         locations.dispatch(task, worker, attempt);
         truth.retries.dispatched(task);
-        if (reason == GraphEvent.TasksDispatched.REASON_MOVED
-                && graph.options(task).effect()) {
-            truth.uses(ClusterFeature.LOAD_REPORTS);
-            truth.retries.recalled(task);
-        }
+
         truth.counts.dispatchedEnd = Math.max(truth.counts.dispatchedEnd, task + 1);
     }
 
