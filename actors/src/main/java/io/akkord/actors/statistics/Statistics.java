@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.allocation.PoolUse;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.BusySlots;
@@ -53,6 +54,7 @@ public final class Statistics implements Extension {
     private volatile Map<String, Accounts.Use> quotaUse = Map.of();
     private volatile int openGraphs;
     private volatile List<PoolUse> poolUse = List.of();
+    private final PoolHistory poolHistory = new PoolHistory();
     private volatile boolean kept;
 
     public static Statistics get(ActorSystem<?> system) {
@@ -85,6 +87,11 @@ public final class Statistics implements Extension {
     /** From the allocator, once a second, if it is on this node. */
     public void allocatorHas(List<PoolUse> use) {
         poolUse = use;
+        poolHistory.add(use, System.currentTimeMillis());
+    }
+
+    public PoolHistory poolHistory() {
+        return poolHistory;
     }
 
     /** The pools that are configured or in use. The list is empty where the allocator is not. */
