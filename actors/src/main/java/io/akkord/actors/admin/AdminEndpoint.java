@@ -117,6 +117,8 @@ public final class AdminEndpoint {
             return new NodeSurvey(system).coordinators();
         } else if (command instanceof AdminCommand.GetWorkload get) {
             return new WorkloadSurvey(system, node.worker()).answer(get);
+        } else if (command instanceof AdminCommand.GetPools get) {
+            return PoolReports.get(system).answer(get);
         } else if (command instanceof AdminCommand.ListHistories list) {
             return journal.histories(list.behind());
         } else if (command instanceof AdminCommand.ListNames list) {

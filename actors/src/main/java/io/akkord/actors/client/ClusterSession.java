@@ -5,6 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
 import java.util.List;
@@ -54,4 +55,7 @@ public interface ClusterSession extends Session {
 
     /** Why a task of a graph ran where and when; fails with {@link GraphNotFoundException} if there is no such task. */
     CompletionStage<Explanation> explain(GraphId graph, String task);
+
+    /** Sets the pool, the priority and the weight that the settings give this session. */
+    void shareByDefault(Sharing values);
 }

@@ -47,6 +47,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.RequestCancel.class, Action.CANCEL),
             Map.entry(GraphCommand.PauseGraph.class, Action.PAUSE),
             Map.entry(GraphCommand.UnpauseGraph.class, Action.RESUME),
+            Map.entry(GraphCommand.ReassignGraph.class, Action.REASSIGN),
             Map.entry(GraphCommand.RetryNow.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.GetPending.class, Action.VIEW),
             Map.entry(GraphCommand.NameTasks.class, Action.VIEW),

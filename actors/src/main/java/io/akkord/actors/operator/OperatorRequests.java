@@ -86,6 +86,12 @@ public final class OperatorRequests {
                 graph, asker -> new GraphCommand.SendSignal(id, name, tries.next(), 1, digest, value.value(), asker));
     }
 
+    /** Returns what the pools use now, and what they have used in the last hour. */
+    public AdminReply.Pools pools() {
+        channel.require(ClusterFeature.ALLOCATION);
+        return channel.ask(AdminReply.Pools.class, asker -> new AdminCommand.GetPools(true, true, asker));
+    }
+
     private GraphStatus change(GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {
         return channel.askGraph(ClientReply.Accepted.class, graph, command).status();
     }

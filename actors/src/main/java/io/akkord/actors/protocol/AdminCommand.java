@@ -17,6 +17,13 @@ public sealed interface AdminCommand {
     record GetLoad(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /**
+     * Asks what the pools use. The answer is {@link AdminReply.Pools}.
+     *
+     * @param ofAll whether the receiver asks all coordinators, one of which has the allocator
+     */
+    record GetPools(boolean ofAll, boolean withHistory, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /**
      * Answer: {@link AdminReply.Workload}.
      *
      * @param targetMillis in which the expected work is to be done
@@ -93,6 +100,7 @@ public sealed interface AdminCommand {
             @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
                     @JsonSubTypes({
                         @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
+                        @JsonSubTypes.Type(value = GetPools.class, name = "GetPools"),
                         @JsonSubTypes.Type(value = GetActivity.class, name = "GetActivity"),
                         @JsonSubTypes.Type(value = ConvertSignal.class, name = "ConvertSignal"),
                         @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),

@@ -3,7 +3,9 @@ package io.akkord.actors.protocol;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.allocation.PoolUse;
 import io.akkord.persistence.store.StoredName;
 import java.util.List;
 import java.util.Optional;
@@ -76,4 +78,7 @@ public sealed interface AdminReply {
 
     /** @param bytes a part of such a file; empty if the file is missing */
     record StateBytes(Optional<byte[]> bytes) implements AdminReply {}
+
+    /** @param pools those with the longest queues, if there are more than fit into a message */
+    record Pools(List<PoolUse> pools, List<PoolHistory.Series> history) implements AdminReply {}
 }

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.JournalExplanations;
+import io.akkord.actors.admin.PoolReports;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.membership.ActorTimers;
@@ -148,6 +149,11 @@ final class ActorSupervisorHost implements SupervisorHost {
     @Override
     public AdmissionPolicy admission() {
         return environment.settings().coordinator().admission();
+    }
+
+    @Override
+    public long queuedGraphs() {
+        return PoolReports.get(context.getSystem()).queuedGraphs();
     }
 
     @Override

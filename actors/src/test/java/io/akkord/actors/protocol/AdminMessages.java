@@ -10,7 +10,11 @@ import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.admin.PendingTasks;
+import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.allocation.GraphOrdering;
+import io.akkord.core.allocation.Pool;
+import io.akkord.core.allocation.PoolUse;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.protocol.ClientReply;
@@ -29,6 +33,10 @@ final class AdminMessages {
     static List<Object> samples(ActorRef<AdminReply> operator) {
         return List.of(
                 new AdminCommand.GetLoad(operator),
+                new AdminCommand.GetPools(true, false, operator),
+                new AdminReply.Pools(
+                        List.of(new PoolUse("reports", new Pool(3, 2, Optional.of(GraphOrdering.FIFO)), 2.5, 7, 8, 9)),
+                        List.of(new PoolHistory.Series("reports", 10_000, List.of(0.0, 2.5)))),
                 new AdminCommand.GetNodes(operator),
                 new AdminCommand.GetCoordinators(operator),
                 new AdminCommand.GetWorkload(30_000, true, operator),

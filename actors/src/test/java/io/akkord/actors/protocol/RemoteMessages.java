@@ -7,6 +7,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
+import io.akkord.api.Sharing;
 import io.akkord.api.TaskStatus;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Quota;
@@ -194,6 +195,7 @@ public final class RemoteMessages {
                 new GraphCommand.ReplaceCode("9f86d081", "ada@büro", client),
                 new GraphCommand.PauseGraph("ada", "outage", client),
                 new GraphCommand.UnpauseGraph("ada", client),
+                new GraphCommand.ReassignGraph(Sharing.NONE.withPool("reports").withWeight(2), "ada", client),
                 new GraphCommand.SubmitGraph(
                         1,
                         5,

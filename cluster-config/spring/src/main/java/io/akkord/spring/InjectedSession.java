@@ -2,6 +2,7 @@ package io.akkord.spring;
 
 import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
+import io.akkord.api.internal.view.SessionView;
 import io.akkord.cluster.node.ForwardingSession;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -30,8 +31,8 @@ record InjectedSession(Session outer) implements InvocationHandler {
         if (!method.getDeclaringClass().isAssignableFrom(Session.class)) {
             return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : outer;
         }
-        if (method.getName().equals("entity")) {
-            // The entity keeps this session, so that a bean may hold it in a field and call it from its tasks.
+        if (SessionView.keepsSession(method)) {
+            // An entity or a view keeps this session, so that a bean may hold it in a field and call it from its tasks.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
         boolean ofTask = CurrentSession.isBound()

@@ -289,4 +289,19 @@ public interface GraphHandle<T> {
      * @see #terminate
      */
     CompletionStage<GraphStatus> cancel(String reason);
+
+    /**
+     * Changes the pool, the priority or the weight of an unfinished graph. Children and runs that it starts afterward
+     * inherit the new values. Running tasks are not interrupted.
+     *
+     * @param change the new values; those that are not set stay as they are
+     * @param by who makes the change, for the journal
+     * @return the status once the change is recorded. The stage fails with {@link GraphRejectedException} if the graph has
+     *     ended, its owner may not use the pool, or the caller may not change the graph.
+     */
+    @Experimental
+    default CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+        throw new UnsupportedOperationException(
+                "this handle cannot reassign " + id() + "; use the session of a client, outside of any task");
+    }
 }

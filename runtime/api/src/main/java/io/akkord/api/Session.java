@@ -2,6 +2,7 @@ package io.akkord.api;
 
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.api.internal.Updates;
+import io.akkord.api.internal.view.SessionView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -686,6 +687,43 @@ public interface Session extends AutoCloseable {
     /** Returns the locks, variables, queues and events that are shared across this session's cluster. */
     default Coordination coordination() {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement coordination()");
+    }
+
+    /**
+     * Returns a view of this session whose new graphs run in a pool. This includes the graphs of collections, streams and
+     * schedules, and the children of all these. The {@link GraphOptions} of a submission take precedence.
+     *
+     * <p>A view holds no resources of its own, and closing it closes this session. Unnamed work that a task computes joins
+     * the task's own graph, and therefore keeps the values of that graph.
+     *
+     * @throws IllegalArgumentException if the name is invalid
+     * @see GraphOptions#withPool
+     */
+    @Experimental
+    default Session withPool(String pool) {
+        return SessionView.of(this, Sharing.NONE.withPool(pool));
+    }
+
+    /**
+     * Returns a {@linkplain #withPool view} of this session whose new graphs have the given priority.
+     *
+     * @throws IllegalArgumentException if the priority is out of range
+     * @see GraphOptions#withPriority
+     */
+    @Experimental
+    default Session withPriority(int priority) {
+        return SessionView.of(this, Sharing.NONE.withPriority(priority));
+    }
+
+    /**
+     * Returns a {@linkplain #withPool view} of this session whose new graphs have the given weight.
+     *
+     * @throws IllegalArgumentException if the weight is out of range
+     * @see GraphOptions#withWeight
+     */
+    @Experimental
+    default Session withWeight(int weight) {
+        return SessionView.of(this, Sharing.NONE.withWeight(weight));
     }
 
     /**

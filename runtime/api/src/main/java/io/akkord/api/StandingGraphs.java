@@ -2,9 +2,11 @@ package io.akkord.api;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -79,6 +81,49 @@ public final class StandingGraphs {
             rounds = listed(session, stream);
         }
         return rounds;
+    }
+
+    /**
+     * Reassigns the open rounds of a stream, the oldest first, until no newer one appears. A round that is submitted after
+     * that gets the values from the one before it.
+     *
+     * @return the status of the newest round
+     * @throws GraphRejectedException if the stream is not running, or the change is refused
+     */
+    @Experimental
+    public static GraphStatus reassignStream(Session session, String stream, Sharing change, String by) {
+        Map<GraphId, GraphStatus> changed = new HashMap<>();
+        while (true) {
+            List<GraphStatus> rounds = rounds(session, stream);
+            if (rounds.isEmpty()) {
+                throw new GraphNotFoundException("there is no stream " + stream + "; start it");
+            }
+            GraphStatus newest = rounds.get(rounds.size() - 1);
+            if (changed.containsKey(newest.id())) {
+                return changed.get(newest.id());
+            }
+            if (newest.state().isFinal()) {
+                throw new GraphRejectedException("stream " + stream
+                        + " is not running; resume it first, or start it from a session that has the new values");
+            }
+            rounds.stream().filter(round -> !round.state().isFinal()).forEach(round -> reassignRound(
+                            session.attach(round.id()), change, by)
+                    .ifPresent(status -> changed.put(round.id(), status)));
+        }
+    }
+
+    /** Reassigns one round of a stream. The result is empty if the round has ended meanwhile. */
+    @Experimental
+    public static Optional<GraphStatus> reassignRound(GraphHandle<?> round, Sharing change, String by) {
+        try {
+            return Results.await(
+                    round.reassign(change, by).thenApply(Optional::of).exceptionallyCompose(refused -> round.status()
+                            .thenCompose(now -> now.state().isFinal()
+                                    ? CompletableFuture.completedStage(Optional.empty())
+                                    : CompletableFuture.failedStage(refused))));
+        } catch (GraphNotFoundException deleted) {
+            return Optional.empty();
+        }
     }
 
     private static List<GraphStatus> listed(Session session, String stream) {

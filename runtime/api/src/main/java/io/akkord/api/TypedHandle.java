@@ -99,6 +99,11 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     }
 
     @Override
+    public CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+        return graph.reassign(change, by);
+    }
+
+    @Override
     public CompletionStage<GraphId> trigger(String by) {
         return graph.trigger(by);
     }

@@ -9,6 +9,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.scratch.ScratchFolder;
@@ -155,6 +156,32 @@ class CollectionsInWorkflowsTest {
             assertThat(office.tries).isEqualTo(2);
             assertThat(office.mails.values()).containsExactly(job.expected);
             assertThat(office.disk.has("out")).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "TABLE",
+                "STREAMED_TABLE",
+                "CACHED_TABLE",
+                "BAG",
+                "ARRAY",
+                "IMAGE",
+                "STREAM",
+                "REWOUND_STREAM",
+                "LEARNING",
+                "NETWORK"
+            })
+    void allGraphsOfACollectionInheritFromTheirSession(Job job) throws IOException {
+        try (Office office = new Office();
+                TestSession session = TestSession.start().withSeed(1).withInstance("office", office)) {
+            assertThat(compute(job, session.withPool("reports").withPriority(7).withWeight(3), office))
+                    .isEqualTo(job.expected);
+            assertThat(Results.await(session.graphs()))
+                    .extracting(Sharing::of)
+                    .containsOnly(
+                            Sharing.NONE.withPool("reports").withPriority(7).withWeight(3));
         }
     }
 

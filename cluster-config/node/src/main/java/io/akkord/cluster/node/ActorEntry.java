@@ -61,6 +61,7 @@ final class ActorEntry implements NodeActors {
         static RunningOf start(
                 ActorSystem<?> system, NodeSettings settings, NodeStatus vitals, Supplier<NodeRuntime> actors) {
             NodeRuntime runtime = vitals.lives(system, actors);
+            SessionAccess.configure(system, runtime.session());
             Measuring.start(system, settings, vitals.host(), runtime.workers());
             return new RunningOf(runtime, settings, vitals);
         }

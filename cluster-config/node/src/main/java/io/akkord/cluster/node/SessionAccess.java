@@ -9,6 +9,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.cluster.settings.AccessSettings;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.handshake.Handshake;
 import java.util.List;
@@ -17,13 +18,20 @@ import java.util.concurrent.CompletionStage;
 
 /** The access to a cluster through a session, which is that of a node or of a client. */
 record SessionAccess(ClusterSession cluster) implements ClusterAccess {
+    static ClusterSession configure(ActorSystem<?> system, ClusterSession session) {
+        session.shareByDefault(SettingsReader.sharing(system.settings().config()));
+        return session;
+    }
+
     static ClusterAccess connect(ActorSystem<?> system, List<HostPort> coordinators, Handshake handshake) {
-        return new SessionAccess(RemoteSession.connect(
+        return new SessionAccess(configure(
                 system,
-                system.name(),
-                coordinators.stream().map(HostPort::toString).toList(),
-                handshake,
-                AccessSettings.pass(system.settings().config(), Addresses.of(system))));
+                RemoteSession.connect(
+                        system,
+                        system.name(),
+                        coordinators.stream().map(HostPort::toString).toList(),
+                        handshake,
+                        AccessSettings.pass(system.settings().config(), Addresses.of(system)))));
     }
 
     @Override

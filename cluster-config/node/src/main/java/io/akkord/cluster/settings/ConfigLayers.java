@@ -60,6 +60,19 @@ public final class ConfigLayers {
     private static final List<String> PROFILES =
             Stream.concat(KINDS.stream(), BESIDE.stream()).toList();
 
+    /** One section of each {@code reference.conf} that the profiles need. */
+    private static final List<String> PARTS = List.of(
+            "akkord.name",
+            "akkord.dispatchers",
+            "akka.actor",
+            "akka.remote",
+            "akka.cluster",
+            "akka.persistence",
+            "akka.actor.serializers.akkord-cbor",
+            "akka.actor.serializers.akkord-journal");
+
+    private static final List<String> OF_NODES = List.of("akka.cluster", "akka.persistence");
+
     private ConfigLayers() {}
 
     /**
@@ -202,7 +215,7 @@ public final class ConfigLayers {
 
     /** What somebody wrote on purpose, be it in a file, on the command line or in the environment. */
     public static Config written(Config given) {
-        ShippedDefaults.requireComplete(ConfigFactory.defaultReferenceUnresolved());
+        requireComplete(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = given.isResolved()
                 ? given
                 : SettingsFiles.resolve(given.withFallback(ConfigFactory.defaultReferenceUnresolved()));
@@ -219,7 +232,7 @@ public final class ConfigLayers {
         for (String key : section.keySet()) {
             ConfigValue value = Objects.requireNonNull(section.get(key));
             keys.add(key);
-            if (value instanceof ConfigObject inner) {
+            if (value instanceof ConfigObject inner && !(inner.isEmpty() && isPool(keys))) {
                 user = addWritten(user, inner, keys);
             } else if (value.valueType() != ConfigValueType.NULL && !Origins.isReference(value)) {
                 String path = ConfigUtil.joinPath(keys);
@@ -229,6 +242,11 @@ public final class ConfigLayers {
             keys.remove(keys.size() - 1);
         }
         return user;
+    }
+
+    /** A pool is the only section that means something when it is empty. */
+    private static boolean isPool(List<String> keys) {
+        return keys.size() == 3 && ConfigUtil.joinPath(keys.subList(0, 2)).equals(SettingTable.POOLS.path());
     }
 
     /** HOCON reads what is no UTF-8 with a substitute character for each letter that it does not know. */
@@ -262,5 +280,22 @@ public final class ConfigLayers {
 
     static Config set(String path, Object value) {
         return ConfigFactory.empty().withValue(path, ConfigValueFactory.fromAnyRef(value, "profile"));
+    }
+
+    /**
+     * Refuses a class path that lacks some of the defaults that Akkord and its libraries ship.
+     *
+     * @throws SettingsException if a part is missing
+     */
+    static void requireComplete(Config reference) {
+        for (String part : PARTS) {
+            if (!reference.hasPathOrNull(part) && !(ClientArtifact.IS_ALONE && OF_NODES.contains(part))) {
+                throw new SettingsException(
+                        "the defaults of " + part + " are not on the class path. Probably this program's"
+                                + " jar was merged from other jars and kept only one reference.conf: it"
+                                + " needs all of them, concatenated. The shade plugin does that with an"
+                                + " AppendingTransformer for reference.conf");
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.cluster.settings;
 
+import io.akkord.api.GraphOptions;
 import io.akkord.cluster.settings.Setting.Choice;
 import io.akkord.cluster.settings.Setting.Count;
 import io.akkord.cluster.settings.Setting.Counts;
@@ -133,6 +134,10 @@ public final class SettingTable {
 
     static final Count QUEUED_GRAPHS_LIMIT = count("coordinator.queued-graphs-limit", 1, 100_000_000);
     static final Switch REQUIRE_POOLS = new Switch("akkord.coordinator.require-pools");
+    static final Text SESSION_POOL = new Text("akkord.session.pool", "auto, or the name of a pool");
+    static final Count SESSION_PRIORITY =
+            count("session.priority", -GraphOptions.MOST_PRIORITY, GraphOptions.MOST_PRIORITY);
+    static final Count SESSION_WEIGHT = count("session.weight", 1, GraphOptions.MOST_WEIGHT);
     static final Text POOLS =
             new Text("akkord.pools", "pool names, each with any of weight, reserved-slots, ordering and users");
 
@@ -164,6 +169,9 @@ public final class SettingTable {
             CODE_CHANGED,
             FILES_ALLOW,
             POOLS,
+            SESSION_POOL,
+            SESSION_PRIORITY,
+            SESSION_WEIGHT,
             LEASE,
             ADOPTION_GRACE,
             WINDOW,

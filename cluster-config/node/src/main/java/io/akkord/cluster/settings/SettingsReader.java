@@ -3,11 +3,13 @@ package io.akkord.cluster.settings;
 import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
+import io.akkord.api.Sharing;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.core.load.GraphOrdering;
+import io.akkord.core.access.Users;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.execution.checkpoint.StoreLocation;
@@ -56,6 +58,7 @@ public final class SettingsReader {
         MisplacedKeys.refuseOtherCase(config);
         UnknownKeys.refuse(config);
         measurementLimit(config);
+        sharing(config);
         return new SettingsReader(config).plan();
     }
 
@@ -90,6 +93,20 @@ public final class SettingsReader {
     /** Whether a journal may be kept by the LevelDB in Java, which is weaker than the native one. */
     public static boolean acceptsJavaLevelDb(Config config) {
         return new CheckedConfig(config).choice(SettingTable.JAVA_LEVELDB).equals("accept");
+    }
+
+    /** Returns the pool, the priority and the weight of a program's graphs. The defaults count as not set. */
+    public static Sharing sharing(Config config) {
+        CheckedConfig checked = new CheckedConfig(config);
+        Sharing numbers = new Sharing(
+                Optional.empty(),
+                Optional.of(checked.count(SettingTable.SESSION_PRIORITY)).filter(priority -> priority != 0),
+                Optional.of(checked.count(SettingTable.SESSION_WEIGHT)).filter(weight -> weight != 1));
+        String pool = checked.text(SettingTable.SESSION_POOL);
+        if (!pool.matches(Users.NAME)) {
+            throw checked.refuse(SettingTable.SESSION_POOL);
+        }
+        return pool.equals("auto") ? numbers : numbers.withPool(pool);
     }
 
     /** Where the stored results of graphs are. */

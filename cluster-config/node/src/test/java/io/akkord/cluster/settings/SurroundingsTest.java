@@ -32,8 +32,8 @@ class SurroundingsTest {
     @Test
     void aJarThatKeptOneOfManyReferenceFilesIsNamedAsTheCause() {
         Config whole = ConfigFactory.defaultReferenceUnresolved();
-        assertThatCode(() -> ShippedDefaults.requireComplete(whole)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> ShippedDefaults.requireComplete(whole.withoutPath("akka.cluster")))
+        assertThatCode(() -> ConfigLayers.requireComplete(whole)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> ConfigLayers.requireComplete(whole.withoutPath("akka.cluster")))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("the defaults of akka.cluster")
                 .hasMessageContaining("AppendingTransformer");

@@ -1,9 +1,12 @@
 package io.akkord.stream;
 
+import io.akkord.api.Experimental;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.StreamDetails;
@@ -177,6 +180,20 @@ public final class StreamHandle {
      */
     public void pause() {
         calls.pause();
+    }
+
+    /**
+     * Changes the pool, the priority or the weight of the present round and all later ones.
+     *
+     * @param change the new values; those that are not set stay as they are
+     * @param by who makes the change, for the journal
+     * @throws io.akkord.api.GraphRejectedException if the stream is not running, or its owner may not use the pool
+     */
+    @Experimental
+    public void reassign(Sharing change, String by) {
+        calls.run(
+                "the reassignment",
+                series -> StandingGraphs.reassignStream(series.session(), series.stream(), change, by));
     }
 
     /**

@@ -21,6 +21,7 @@ public enum Action {
     RESET(Right.SUBMITTER, "reset"),
     PAUSE(Right.SUBMITTER, "pause"),
     RESUME(Right.SUBMITTER, "resume"),
+    REASSIGN(Right.SUBMITTER, "reassign"),
     ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),
     RESOLVE_DIVERGENCE(Right.SUBMITTER, "resolve a divergence of"),
     DECLARE_LOST(Right.SUBMITTER, "declare the loss of results of"),

@@ -3,6 +3,7 @@ package io.akkord.core.protocol;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
+import io.akkord.api.Sharing;
 import io.akkord.api.internal.Added;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +161,9 @@ public sealed interface GraphCommand {
     /** From an operator, in a cluster of the newest version: the tasks with these numbers and names. Answer: {@link ClientReply.TaskKeys}. */
     record NameTasks(int[] tasks, List<String> names, Recipient<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
+
+    /** From a client: the graph gets the values that are set. Answer as for {@link SubmitGraph}. */
+    record ReassignGraph(Sharing change, String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */
     record GetStatus(Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}

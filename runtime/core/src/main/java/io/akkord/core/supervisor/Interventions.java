@@ -2,6 +2,7 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.supervisor.calls.BodyCalls;
@@ -77,6 +78,22 @@ public final class Interventions {
         return state.isSubmitted() && !state.isEnded() && changedCode.isChangeKnown()
                 ? Attributes.NONE
                 : Attributes.NONE.with(AttributeKeys.NOTHING_TO_ACCEPT, true);
+    }
+
+    /** Changes the pool, the priority or the weight. Returns the refusal, if there is one. */
+    public Optional<String> reassign(Sharing change, String by, long wallMillis) {
+        if (!state.isSubmitted() || state.isEnded()) {
+            return Optional.of("the graph is not running");
+        }
+        if (!recorder.supports(ClusterFeature.ALLOCATION)) {
+            return Optional.of(ClusterFeature.ALLOCATION.refusal("reassigning a graph"));
+        }
+        GraphEvent.SharingSet set =
+                GraphEvent.SharingSet.of(change.orElse(Sharing.of(state.options())), by, wallMillis);
+        if (!set.applyTo(state.options()).equals(state.options())) {
+            recorder.record(set);
+        }
+        return Optional.empty();
     }
 
     /** A client asks for the end at once; decided on by {@link GraphScheduler#decide}. */

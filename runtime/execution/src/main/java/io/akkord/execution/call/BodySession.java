@@ -23,6 +23,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
+import io.akkord.api.internal.view.SessionView;
 import io.akkord.core.message.Deviation;
 import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.task.Failures;
@@ -73,7 +74,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     private synchronized Session outer() {
         if (outer == null) {
-            outer = outerSessions.get();
+            outer = SessionView.below(outerSessions.get(), graph());
         }
         return outer;
     }
@@ -115,6 +116,11 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     /** Whether the latest call is a timer that has taken the place of a recorded one with another length. */
     public boolean hasJustChangedTimer() {
         return caller.replay().filter(Replay::hasJustChangedTimer).isPresent();
+    }
+
+    /** Returns the graph that the body belongs to. */
+    public GraphId graph() {
+        return own.id();
     }
 
     ProgramCalls programCalls() {

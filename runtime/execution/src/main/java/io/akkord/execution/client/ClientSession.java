@@ -11,6 +11,7 @@ import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
@@ -38,6 +39,7 @@ import java.util.function.Supplier;
 public abstract class ClientSession implements Session, RuntimeSession {
     private final GatewayClient gateway;
     private final ValueCodec codec;
+    private final SharingDefaults sharing;
     private final GraphStarter graphs;
     private final GraphRequests requests;
 
@@ -45,9 +47,15 @@ public abstract class ClientSession implements Session, RuntimeSession {
         Submitter submitter = new Submitter(gateway);
         this.gateway = gateway;
         this.codec = codec;
+        this.sharing = new SharingDefaults(gateway, this::isInTask);
         this.graphs = new GraphStarter(
-                gateway, codec, this::graphEncoder, new ResultFetcher(gateway, transfer, codec), submitter);
-        this.requests = new GraphRequests(this, gateway, submitter);
+                gateway, codec, this::graphEncoder, new ResultFetcher(gateway, transfer, codec), submitter, sharing);
+        this.requests = new GraphRequests(this, gateway, submitter, sharing);
+    }
+
+    /** Sets the values of graphs that get them neither from their options, nor from a view, nor from a parent. */
+    public final void shareByDefault(Sharing values) {
+        sharing.configure(values);
     }
 
     /** Returns the encoder for a new graph that uses at most this cluster version. */

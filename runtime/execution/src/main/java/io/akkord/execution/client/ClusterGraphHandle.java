@@ -4,6 +4,7 @@ import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.UnicodeText;
@@ -221,6 +222,11 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     @Override
     public CompletionStage<List<String>> previewReset(String step) {
         return gateway.forUser(control().previewReset(bounded(step)));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+        return gateway.forUser(control().reassign(change, bounded(by)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.access.Pass;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -48,6 +50,9 @@ public abstract class GatewayClient implements AutoCloseable {
     /** How often the pause between tries to the session's own coordinator is doubled. */
     private static final int MOST_DOUBLINGS = 3;
 
+    /** How many times its patience a submission waits for a cluster that is alive. */
+    private static final int BUSY_PATIENCES = 10;
+
     private final KnownVersion version = new KnownVersion(this);
 
     /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */
@@ -57,6 +62,8 @@ public abstract class GatewayClient implements AutoCloseable {
     private enum Persistence {
         ONCE,
         WITHIN_PATIENCE,
+        /** Beyond the patience, for as long as a coordinator shows that it is alive. */
+        WHILE_ALIVE,
         ENDLESS
     }
 
@@ -91,8 +98,16 @@ public abstract class GatewayClient implements AutoCloseable {
 
         boolean hasTime() {
             return persistence == Persistence.ENDLESS
-                    || (persistence == Persistence.WITHIN_PATIENCE
-                            && (hasOwnCoordinator() || !runtime.isOver(patience, since)));
+                    || (isLimited() && (hasOwnCoordinator() || !runtime.isOver(patience, since)))
+                    || (meetsBusyCluster() && !runtime.isOver(patience.multipliedBy(BUSY_PATIENCES), since));
+        }
+
+        boolean isLimited() {
+            return persistence == Persistence.WITHIN_PATIENCE || persistence == Persistence.WHILE_ALIVE;
+        }
+
+        boolean meetsBusyCluster() {
+            return persistence == Persistence.WHILE_ALIVE && !runtime.isOver(patience, aliveNanos);
         }
     }
 
@@ -101,6 +116,10 @@ public abstract class GatewayClient implements AutoCloseable {
     private final Optional<Supplier<Pass>> pass;
     private final Set<Question<?>> pending = ConcurrentHashMap.newKeySet();
     private final ClientRuntime runtime;
+    private final AtomicBoolean isProbing = new AtomicBoolean();
+    /** When a coordinator last answered anything. */
+    private volatile long aliveNanos;
+
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
     private @Nullable CoordinationClient coordination;
@@ -113,6 +132,7 @@ public abstract class GatewayClient implements AutoCloseable {
         this.runtime = runtime;
         this.patience = patience;
         this.pass = pass;
+        this.aliveNanos = runtime.nanos();
     }
 
     /** Returns another object after the transport has restarted. */
@@ -230,6 +250,12 @@ public abstract class GatewayClient implements AutoCloseable {
         return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), TRY);
     }
 
+    /** As {@link #ask}, but a cluster that is merely busy slows the caller down instead of failing it. */
+    CompletionStage<ClientReply> submit(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
+        return toGateway(
+                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), TRY, Persistence.WHILE_ALIVE);
+    }
+
     /** As {@link #ask}, for answers that take longer to find. */
     public CompletionStage<ClientReply> ask(
             String graph, Function<Recipient<ClientReply>, GraphCommand> question, Duration tryTime) {
@@ -281,18 +307,29 @@ public abstract class GatewayClient implements AutoCloseable {
         Gateways present = gateways();
         int way = present.way();
         int number = question.tries.incrementAndGet();
-        boolean staysOpen = number > 1 && question.persistence == Persistence.WITHIN_PATIENCE && hasOwnCoordinator();
+        boolean staysOpen = number > 1 && question.isLimited() && hasOwnCoordinator();
         if (staysOpen) {
             question.since = runtime.nanos();
             // The question may still have been lost, for example by a supervisor that has restarted.
             runtime.after(question.tryTime.multipliedBy(1L << Math.min(number - 2, MOST_DOUBLINGS)))
                     .execute(() -> tryAfter(question, number));
+        } else if (number > 1 && question.persistence == Persistence.WHILE_ALIVE && !present.isAlone()) {
+            // A busy coordinator answers late, and that answer must still count.
+            staysOpen = true;
+            probe(present);
+            runtime.after(question.tryTime.multipliedBy(runtime.isOver(patience, question.since) ? 4 : 1))
+                    .execute(() -> {
+                        if (question.isLast(number)) {
+                            unanswered(question, number, new TimeoutException(), () -> present.avoid(way));
+                        }
+                    });
         }
         try {
             question.attempt
                     .make(present, way, staysOpen ? OPEN_TRY : question.tryTime)
                     .whenComplete((reply, error) -> {
                         if (reply != null) {
+                            aliveNanos = runtime.nanos();
                             question.answer.complete(reply);
                         } else {
                             unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
@@ -306,11 +343,31 @@ public abstract class GatewayClient implements AutoCloseable {
         }
     }
 
+    /** A coordinator tells its version without its journal and its supervisors, so it does that even under overload. */
+    private void probe(Gateways present) {
+        if (isProbing.compareAndSet(false, true)) {
+            CompletableFuture.completedStage(ClusterVersion.OLDEST)
+                    .thenCompose(present::askVersion)
+                    .whenComplete((known, silence) -> {
+                        if (silence == null) {
+                            aliveNanos = runtime.nanos();
+                        }
+                        isProbing.set(false);
+                    });
+        }
+    }
+
+    private String overload() {
+        return "the cluster is running, but has not confirmed the submission within "
+                + patience.multipliedBy(BUSY_PATIENCES).toSeconds()
+                + " s, so the graph may or may not start; its coordinators are overloaded or cannot write the journal, so check their logs";
+    }
+
     private void unanswered(Question<?> question, int number, Throwable error, Runnable avoid) {
         if (!(error instanceof TimeoutException)) {
             fail(question, String.valueOf(error));
         } else if (!question.hasTime()) {
-            fail(question, silence(patience));
+            fail(question, question.meetsBusyCluster() ? overload() : silence(patience));
         } else if (question.isLast(number)) {
             avoid.run();
             later(() -> tryAfter(question, number));

@@ -4,6 +4,7 @@ import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.RunIds;
@@ -125,6 +126,15 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                 .thenCompose(
                         mayReplace -> mayReplace ? status.get() : refused(ClusterFeature.CODE_REPLACEMENT.refusal()))
                 .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
+    }
+
+    CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+        return supports(ClusterFeature.ALLOCATION)
+                .thenCompose(
+                        may -> may ? status.get() : refused(ClusterFeature.ALLOCATION.refusal("reassigning a graph")))
+                .thenCompose(
+                        known -> gateway.ask(id.value(), client -> new GraphCommand.ReassignGraph(change, by, client)))
+                .thenApply(this::accepted);
     }
 
     CompletionStage<GraphId> trigger(String by) {

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** What a session asks of graphs that it need not have submitted. Each returns when the journal holds it. Thread-safe. */
-public record GraphRequests(Session session, GatewayClient gateway, Submitter submitter) {
+public record GraphRequests(Session session, GatewayClient gateway, Submitter submitter, SharingDefaults sharing) {
 
     /** Whoever scatters an equal value sends the same signal. */
     private static final long SCATTERING = 0;
@@ -129,6 +129,9 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
             throw new GraphRejectedException(ClusterFeature.SCHEDULE_POLICIES.refusal());
         }
         GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
+        if (sharing.differFrom(schedule.id())) {
+            gateway.finish(schedule.reassign(sharing.chosen(), "its program"));
+        }
         String zone = times.zone().getId();
         Schedule.Overlap overlap = times.overlap().orElse(Schedule.Overlap.ALLOW);
         long catchUp = times.catchUp().map(Duration::toMillis).orElse(0L);
@@ -141,7 +144,7 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                                 ? new GraphCommand.SetScheduleWithPolicies(
                                         times.cron(), zone, overlap, catchUp, run, client)
                                 : new GraphCommand.SetSchedule(times.cron(), zone, run, client)));
-        new StaleRuns(session, gateway, submitter).replace(schedule.id(), run);
+        new StaleRuns(session, gateway, submitter, sharing).replace(schedule.id(), run);
         return schedule;
     }
 

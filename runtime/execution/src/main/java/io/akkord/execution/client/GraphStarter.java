@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -56,6 +57,7 @@ final class GraphStarter {
     private final IntFunction<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
+    private final SharingDefaults sharing;
     private final GraphNames names;
     private final PendingCalls calls;
 
@@ -64,7 +66,9 @@ final class GraphStarter {
             ValueCodec codec,
             IntFunction<ValueEncoder> encoders,
             ResultFetcher fetcher,
-            Submitter submitter) {
+            Submitter submitter,
+            SharingDefaults sharing) {
+        this.sharing = sharing;
         this.gateway = gateway;
         this.codec = codec;
         this.encoders = encoders;
@@ -93,14 +97,14 @@ final class GraphStarter {
         Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
         for (int losses = 0; losses < MOST_LOSSES; losses++) {
             try {
-                return result.apply(submitted);
+                return submitted.await(result);
             } catch (GraphNotFoundException lost) {
                 // Its caller waits, so nobody has deleted it: a failover of the journal's database has lost all of it.
                 submitted = startOne(
                         task, GraphOptions.DEFAULT.withId(submitted.graph().id().value()));
             }
         }
-        return result.apply(submitted);
+        return submitted.await(result);
     }
 
     private enum Purpose {
@@ -111,7 +115,17 @@ final class GraphStarter {
     }
 
     /** A graph that is on its way. */
-    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, int version) {}
+    private record Submitted<T>(
+            GraphHandle<T> graph, CompletionStage<?> accepted, int version, AtomicBoolean isWanted) {
+        /** A caller that has timed out or was interrupted must not leave a submission that waits for room. */
+        <R> R await(Function<Submitted<T>, R> wait) {
+            try {
+                return wait.apply(this);
+            } finally {
+                isWanted.set(false);
+            }
+        }
+    }
 
     <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
         IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
@@ -158,7 +172,7 @@ final class GraphStarter {
 
     private <T> GraphHandle<T> accepted(Submitted<T> submitted) {
         gateway.handedOut(submitted.graph().id());
-        gateway.finish(submitted.accepted());
+        submitted.await(sent -> gateway.finish(sent.accepted()));
         return submitted.graph();
     }
 
@@ -178,7 +192,8 @@ final class GraphStarter {
             Purpose purpose,
             int highestVersion) {
         GraphId id = asked(names.of(options, prefixOf(graph)));
-        SubmissionTerms terms = SubmissionTerms.of(gateway, options);
+        SubmissionTerms terms = sharing.termsOf(
+                id, options, graph.outputs().values().stream().allMatch(task -> task.kind() == Task.Kind.AWAIT));
         if (options.id().isPresent()) {
             wake(id);
         } else if (gateway.gateways().isAlone()) {
@@ -188,11 +203,12 @@ final class GraphStarter {
         GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
 
         long life = incarnationOf(id);
+        AtomicBoolean isWanted = new AtomicBoolean(true);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
         CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
             Submitter.Encoded encoded = Submitter.Encoded.of(labelled(traced));
             CompletionStage<GraphStatus> sent =
-                    submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life));
+                    submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life), isWanted::get);
             early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
             return sent;
         });
@@ -204,7 +220,7 @@ final class GraphStarter {
                 Optional.of(List.copyOf(graph.outputs().keySet())),
                 early,
                 this::program);
-        return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()));
+        return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()), isWanted);
     }
 
     private static GraphSegment labelled(GraphSegment segment) {
@@ -291,7 +307,7 @@ final class GraphStarter {
                 compiler,
                 id,
                 incarnationOf(id),
-                SubmissionTerms.of(gateway, options),
+                sharing.termsOf(id, options, false),
                 check);
     }
 

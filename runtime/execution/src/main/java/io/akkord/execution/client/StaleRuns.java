@@ -3,12 +3,10 @@ package io.akkord.execution.client;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
-import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.await.RunIds;
-import io.akkord.core.protocol.GraphCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Replaces the runs of a schedule that were submitted with its former work after a deploy, and so wait for code that is gone. Only a run
  * of which no operation has run is replaced.
  */
-record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
+record StaleRuns(Session session, GatewayClient gateway, Submitter submitter, SharingDefaults sharing) {
     /** A run that has just been submitted is watched so long, because its worker may be about to refuse it. */
     private static final Duration WATCH = Duration.ofSeconds(2);
 
@@ -35,7 +33,7 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
             for (GraphStatus listed : gateway.finish(session.graphs(unfinished))) {
                 Optional<Long> due = RunIds.dueMillis(schedule, listed.id());
                 if (due.isPresent() && isReplaceable(gateway.finish(settled(listed.id(), began)))) {
-                    replace(listed.id(), due.get(), run);
+                    replace(listed.id(), due.get(), run, sharing.termsOfRun(schedule));
                 }
             }
         } catch (AkkordException e) {
@@ -60,21 +58,10 @@ record StaleRuns(Session session, GatewayClient gateway, Submitter submitter) {
                                 .thenCompose(again -> settled(again, began)));
     }
 
-    private void replace(GraphId id, long dueMillis, byte[] run) {
+    private void replace(GraphId id, long dueMillis, byte[] run, SubmissionTerms terms) {
         session.delete(id);
         Submitter.Encoded encoded = Submitter.Encoded.of(run);
-        gateway.finish(submitter.send(
-                id.value(),
-                0,
-                encoded,
-                (last, client) -> new GraphCommand.SubmitGraph(
-                        encoded.parts().size(),
-                        encoded.digest(),
-                        GraphOptions.DEFAULT,
-                        false,
-                        dueMillis,
-                        last,
-                        client)));
+        gateway.finish(submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, dueMillis)));
     }
 
     private static boolean isReplaceable(GraphStatus status) {

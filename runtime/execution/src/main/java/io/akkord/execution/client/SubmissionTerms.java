@@ -1,8 +1,6 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.GraphOptions;
-import io.akkord.api.GraphRejectedException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.protocol.GraphCommand;
 import java.util.Optional;
 
@@ -12,14 +10,6 @@ import java.util.Optional;
  * @param inheritedPool as in {@link GraphCommand.SubmitGraph}
  */
 record SubmissionTerms(GraphOptions options, Optional<String> inheritedPool) {
-    static SubmissionTerms of(GatewayClient gateway, GraphOptions options) {
-        if ((options.pool().isPresent() || options.priority().isPresent())
-                && !gateway.runtime().await(gateway.version().supports(ClusterFeature.ALLOCATION))) {
-            throw new GraphRejectedException(ClusterFeature.ALLOCATION.refusal("a pool or a priority"));
-        }
-        return new SubmissionTerms(options, Optional.empty());
-    }
-
     Submitter.Closing closing(Submitter.Encoded tasks, boolean isOpen, long life) {
         return (last, client) -> new GraphCommand.SubmitGraph(
                 tasks.parts().size(), tasks.digest(), options.withoutId(), isOpen, life, last, client, inheritedPool);

@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends a graph, an extension or a signal in parts of at most 128 KiB, and closes it. Everything may be repeated. */
 final class Submitter {
@@ -28,6 +31,11 @@ final class Submitter {
     private static final int MOST_TRIES = 10;
 
     private static final long PAUSE_MILLIS = 20;
+
+    /** How long a submission waits for room in a full queue. */
+    private static final Duration QUEUE_PATIENCE = Duration.ofMinutes(1);
+
+    private static final long QUEUE_PAUSE_MILLIS = 2000;
 
     /** An encoded segment or value with its digest. */
     record Encoded(List<byte[]> parts, long digest) {
@@ -59,11 +67,22 @@ final class Submitter {
 
     /** Sends what has a sequence number: all parts but the last, then that one; the status once the journal has it. */
     CompletionStage<GraphStatus> send(String graph, long sequence, Encoded encoded, Closing closing) {
-        CompletionStage<GraphStatus> sent = send(
-                graph,
-                (index, part, client) -> new GraphCommand.SubmitPart(sequence, index, part, client),
-                encoded,
-                closing);
+        return send(graph, sequence, encoded, closing, () -> true);
+    }
+
+    /** @param isWanted whether the caller still waits, without which the graph is not sent to a full queue again */
+    CompletionStage<GraphStatus> send(
+            String graph, long sequence, Encoded encoded, Closing closing, BooleanSupplier isWanted) {
+        long began = gateway.runtime().nanos();
+        CompletionStage<GraphStatus> sent = sendFrom(
+                0,
+                0,
+                new Upload(
+                        question -> gateway.submit(graph, question),
+                        (index, part, client) -> new GraphCommand.SubmitPart(sequence, index, part, client),
+                        encoded,
+                        closing,
+                        () -> isWanted.getAsBoolean() && !gateway.runtime().isOver(QUEUE_PATIENCE, began)));
         if (sequence == 0) {
             beginning.put(graph, sent);
             sent.whenComplete((status, error) -> beginning.remove(graph, sent));
@@ -77,18 +96,24 @@ final class Submitter {
     }
 
     CompletionStage<GraphStatus> send(String graph, Carrier carrier, Encoded encoded, Closing closing) {
-        return sendFrom(0, 0, new Upload(graph, carrier, encoded, closing));
+        return sendFrom(
+                0, 0, new Upload(question -> gateway.ask(graph, question), carrier, encoded, closing, () -> false));
     }
 
-    private record Upload(String graph, Carrier carrier, Encoded encoded, Closing closing) {}
+    private interface Channel {
+        CompletionStage<ClientReply> ask(Function<Recipient<ClientReply>, GraphCommand> question);
+    }
+
+    private record Upload(
+            Channel graph, Carrier carrier, Encoded encoded, Closing closing, BooleanSupplier waitsForRoom) {}
 
     /** The supervisor may want parts again of a graph that it has, to compare them. */
     private CompletionStage<GraphStatus> sendFrom(int part, int tries, Upload upload) {
         List<byte[]> parts = upload.encoded().parts();
         int before = parts.size() - 1;
         return parts(upload.graph(), upload.carrier(), parts.subList(0, before), part)
-                .thenCompose(done ->
-                        gateway.ask(upload.graph(), client -> upload.closing().command(parts.get(before), client)))
+                .thenCompose(
+                        done -> upload.graph().ask(client -> upload.closing().command(parts.get(before), client)))
                 .thenCompose(reply -> {
                     if (reply instanceof ClientReply.PartTaken wanted) {
                         return sendAgain(wanted.next(), tries, upload);
@@ -99,6 +124,16 @@ final class Submitter {
                                     .orElse(false)
                             && tries < MOST_TRIES) {
                         return sendAgain(0, tries, upload);
+                    }
+                    if (reply instanceof ClientReply.Refused refused
+                            && refused.attributes()
+                                    .get(AttributeKeys.QUEUE_FULL)
+                                    .orElse(false)) {
+                        return afterRandomPause(
+                                QUEUE_PAUSE_MILLIS,
+                                () -> upload.waitsForRoom().getAsBoolean()
+                                        ? sendFrom(0, tries, upload)
+                                        : CompletableFuture.failedFuture(ResultFetcher.exception(reply)));
                     }
                     return reply instanceof ClientReply.Accepted accepted
                             ? CompletableFuture.completedFuture(accepted.status())
@@ -114,12 +149,17 @@ final class Submitter {
         if (tries == 0) {
             return sendFrom(part, 1, upload);
         }
-        long pause = Math.floorMod(gateway.runtime().unique(), PAUSE_MILLIS << Math.min(tries, MOST_TRIES));
-        return CompletableFuture.supplyAsync(() -> part, gateway.runtime().after(Duration.ofMillis(pause)))
-                .thenCompose(from -> sendFrom(from, tries + 1, upload));
+        return afterRandomPause(PAUSE_MILLIS << Math.min(tries, MOST_TRIES), () -> sendFrom(part, tries + 1, upload));
     }
 
-    private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
+    private CompletionStage<GraphStatus> afterRandomPause(
+            long longestMillis, Supplier<CompletionStage<GraphStatus>> next) {
+        long pause = Math.floorMod(gateway.runtime().unique(), longestMillis);
+        return CompletableFuture.supplyAsync(next, gateway.runtime().after(Duration.ofMillis(pause)))
+                .thenCompose(sent -> sent);
+    }
+
+    private CompletionStage<Void> parts(Channel graph, Carrier carrier, List<byte[]> parts, int from) {
         if (from >= parts.size()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -127,7 +167,7 @@ final class Submitter {
         List<CompletableFuture<ClientReply>> answers = new ArrayList<>();
         for (int i = from; i < to; i++) {
             int index = i;
-            answers.add(gateway.ask(graph, client -> carrier.command(index, parts.get(index), client))
+            answers.add(graph.ask(client -> carrier.command(index, parts.get(index), client))
                     .toCompletableFuture());
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

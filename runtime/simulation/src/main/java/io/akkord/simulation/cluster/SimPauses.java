@@ -1,11 +1,12 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.api.Sharing;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.FaultKind;
 
 /**
- * An operator who, in some runs with crashing workers, pauses the graph a few times and expedites its retries. It has dice of its
+ * An operator who, in some runs with crashing workers, pauses the graph a few times, reassigns it and expedites its retries. It has dice of its
  * own, so that all other runs stay as they are.
  */
 final class SimPauses {
@@ -46,6 +47,11 @@ final class SimPauses {
                 world.requests().ask(client -> new GraphCommand.UnpauseGraph(BY, client));
             } else if (begun++ < PAUSES) {
                 world.requests().ask(client -> new GraphCommand.PauseGraph(BY, "", client));
+                if (begun == PAUSES) {
+                    world.requests()
+                            .ask(client -> new GraphCommand.ReassignGraph(
+                                    Sharing.NONE.withPool("other").withPriority(1), BY, client));
+                }
             }
             actLater();
         });

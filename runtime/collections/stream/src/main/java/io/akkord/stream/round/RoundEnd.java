@@ -30,6 +30,9 @@ public record RoundEnd(String stream, long number, Cadence cadence, RoundStart s
                 start.versions().stream().map(StateVersion::snapshot).toList().hashCode();
         boolean follows = !checkpoint.receipt().isOver()
                 && series.claim(number + 1, next(series, job, checkpoint, offsets, snapshots));
+        if (follows) {
+            series.passOnSharing(number);
+        }
         logDropped(checkpoint.receipt().counts());
         series.prune();
         if (snapshots != cleaned || checkpoint.receipt().isOver()) {

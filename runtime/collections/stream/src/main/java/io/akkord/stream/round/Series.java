@@ -1,6 +1,7 @@
 package io.akkord.stream.round;
 
 import io.akkord.api.Graph;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
@@ -9,9 +10,11 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Operation1;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.stream.value.StreamException;
 import java.time.Duration;
@@ -211,6 +214,26 @@ public record Series(Session session, String stream, boolean isInTask) {
                 return false;
             }
             throw refused;
+        }
+    }
+
+    /** Passes on a reassignment that has reached a round while it was submitting the next one. */
+    void passOnSharing(long number) {
+        try {
+            GraphHandle<?> next = session.attach(id(stream, number + 1));
+            // An operator changes the older round first, so reading it second never gives older values.
+            Sharing inherited = Sharing.of(Results.await(next.status()));
+            GraphStatus own = Results.await(session.attach(id(stream, number)).status());
+            if (!own.state().isFinal()
+                    && !Sharing.of(own).equals(inherited)
+                    && RuntimeSession.of(session).supports(ClusterFeature.ALLOCATION)) {
+                StandingGraphs.reassignRound(
+                        next,
+                        Sharing.of(own).orElse(Sharing.NONE.withPriority(0).withWeight(1)),
+                        own.id().value());
+            }
+        } catch (GraphNotFoundException deleted) {
+            // The stream has moved on without this round.
         }
     }
 

@@ -3,6 +3,8 @@ package io.akkord.core.supervisor.external;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
@@ -27,7 +29,15 @@ final class RunSubmission extends CrossGraphRequest {
     @Override
     GraphCommand question(Recipient<ClientReply> self) {
         return new GraphCommand.SubmitGraph(
-                1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, dueMillis, segment, self);
+                1,
+                SegmentCodec.digest(segment),
+                GraphOptions.DEFAULT.withSharing(Sharing.of(graph.state().options())),
+                false,
+                dueMillis,
+                segment,
+                self,
+                Optional.of(graph.state().pool().orElse(""))
+                        .filter(any -> graph.scheduler().supports(ClusterFeature.ALLOCATION)));
     }
 
     /** A run that exists with the schedule's former work refuses the present work, but it has started and is not dropped. */

@@ -28,6 +28,15 @@ record Admission(GraphContext graph) {
                 .or(() -> isExempt(submit) ? Optional.empty() : refusalOfQueue());
     }
 
+    Optional<String> refusal(GraphCommand.ReassignGraph reassign) {
+        return reassign.change()
+                .pool()
+                .filter(pool -> graph.state().isSubmitted()
+                        && !pool.equals(graph.state().pool().orElse("")))
+                .flatMap(pool ->
+                        refusalOfPool(pool, graph.state().graph().program().provenance()));
+    }
+
     /** The owner is in the tasks, and parts that do not fit together are left for the scheduler to refuse. */
     private Optional<ClientReply> refusalOfPool(String pool, GraphCommand.SubmitGraph submit) {
         List<byte[]> parts = new ArrayList<>();
@@ -47,7 +56,7 @@ record Admission(GraphContext graph) {
         }
     }
 
-    Optional<String> refusalOfPool(String pool, Optional<Provenance> client) {
+    private Optional<String> refusalOfPool(String pool, Optional<Provenance> client) {
         return graph.host().admission().refusal(pool, client, users());
     }
 

@@ -156,6 +156,12 @@ final class ClientChanges {
                                             .divergences()
                                             .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
                     resolve.replyTo());
+        } else if (command instanceof GraphCommand.ReassignGraph reassign) {
+            replies.acknowledgeUnless(
+                    new Admission(graph).refusal(reassign).or(() -> scheduler
+                            .interventions()
+                            .reassign(reassign.change(), reassign.by(), graph.wallMillis())),
+                    reassign.replyTo());
         } else if (command instanceof GraphCommand.DeclareLost lost) {
             replies.acknowledgeUnless(
                     resolutions.computeIfAbsent(

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.lifecycle;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.await.Given;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.link.LinkCodecs;
@@ -47,6 +48,8 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     Duration commitTime = Duration.ZERO;
     Duration cleanupTime = Duration.ZERO;
     boolean hasStopped;
+    AdmissionPolicy admission = AdmissionPolicy.OPEN;
+    long queuedGraphs;
 
     private final SupervisorSettings settings = SupervisorSettings.usual("here", SchedulerSettings.USUAL);
     private final SupervisorMailbox mailbox = new SupervisorMailbox(this, this);
@@ -201,6 +204,16 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     @Override
     public int clusterVersion() {
         return ClusterVersion.NEWEST;
+    }
+
+    @Override
+    public AdmissionPolicy admission() {
+        return admission;
+    }
+
+    @Override
+    public long queuedGraphs() {
+        return queuedGraphs;
     }
 
     @Override
