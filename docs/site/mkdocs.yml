@@ -132,6 +132,7 @@ nav:
       - Cluster operations:
           - guides/operations/cluster.md
           - guides/operations/security.md
+          - guides/operations/sharing.md
           - guides/operations/high-availability.md
           - guides/operations/kubernetes.md
           - guides/operations/scaling.md

@@ -12,6 +12,10 @@ export const ACTIONS = {
   },
   pause: { title: "Pause", effect: "No further task is dispatched until the graph is resumed." },
   resume: { title: "Resume", effect: "A paused graph continues." },
+  reassign: {
+    title: "Reassign",
+    effect: "This changes the pool, the priority or the weight. An empty field keeps its value.",
+  },
   accept: { title: "Accept changed code", effect: "The graph continues with the code that the workers have now." },
   cancel: { title: "Cancel", effect: "The graph cleans up and ends. This cannot be undone." },
 };
@@ -144,6 +148,22 @@ function Fields({ action, waits }: { action: Action; waits: Wait[] }) {
           Reason
           <input name="reason" maxLength={200} />
         </label>
+      )}
+      {action === "reassign" && (
+        <>
+          <label>
+            Pool
+            <input name="pool" maxLength={64} />
+          </label>
+          <label>
+            Priority (higher values run first)
+            <input name="priority" type="number" />
+          </label>
+          <label>
+            Weight
+            <input name="weight" type="number" min={1} />
+          </label>
+        </>
       )}
       {action === "cancel" && (
         <label>

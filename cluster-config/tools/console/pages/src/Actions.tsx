@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { ACTIONS, type Action, ActionDialog } from "./ActionDialog";
-import type { Activity } from "./present";
+import type { Activity, Wait } from "./present";
 import type { Parameters } from "./source";
 import { useVisitor } from "./visitor";
 
@@ -16,16 +16,21 @@ function applicable({ condition, endedMillis, retryingCount }: Activity): Action
     retryingCount > 0 && !isPaused && "retry",
     "signal",
     isPaused ? "resume" : "pause",
+    "reassign",
     "cancel",
   ];
   return all.filter((action) => action !== false);
 }
 
 export function GraphActions({ activity }: { activity: Activity }) {
+  return <Buttons actions={applicable(activity)} graph={activity.graph} waits={activity.waiting} />;
+}
+
+export function Buttons({ actions, graph, waits }: { actions: Action[]; graph: string; waits: Wait[] }) {
   const [action, setAction] = useState<Action | undefined>(undefined);
   return !useVisitor().hasFullAccess ? null : (
     <div class="tools">
-      {applicable(activity).map((each) => (
+      {actions.map((each) => (
         <button key={each} type="button" onClick={() => setAction(each)}>
           {ACTIONS[each].title}
         </button>
@@ -33,8 +38,8 @@ export function GraphActions({ activity }: { activity: Activity }) {
       {action && (
         <ActionDialog
           action={action}
-          target={activity.graph}
-          waits={activity.waiting.filter((wait) => wait.signal)}
+          target={graph}
+          waits={waits.filter((wait) => wait.signal)}
           onClose={() => setAction(undefined)}
         />
       )}

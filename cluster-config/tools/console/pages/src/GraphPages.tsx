@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { GraphActions } from "./Actions";
 import { type Address, href, pageHref, wholeNumber } from "./address";
 import type { Run } from "./answers";
-import { second } from "./format";
+import { second, sharing } from "./format";
 import { CriticalPath } from "./pages/CriticalPath";
 import { Failures } from "./pages/Failures";
 import { Journal } from "./pages/Journal";
@@ -85,6 +85,7 @@ function AtMoment({ address, run }: { address: Address; run: Run }) {
             {run.graph} {word && <State state={word} />}
           </h1>
           <Origin run={run} />
+          {follows && present.answer && <p class="quiet">{sharing(present.answer)}</p>}
         </div>
         {follows && present.answer && !run.stream && <GraphActions activity={present.answer} />}
       </div>

@@ -234,6 +234,14 @@ export interface Pushed {
   activity: Activity;
   log: Log;
   nodes: { nodes: Node[] };
+  pools: {
+    pools: ({ pool: string; ordering: string } & Record<
+      "weight" | "reservedSlots" | "slots" | "share" | "queuedGraphs",
+      number
+    >)[];
+    stepMillis: number;
+    history: { pool: string; firstMillis: number; slots: number[] }[];
+  };
   cluster: { views: NodeView[]; changes: { millis: number; node: string; member: string; what: string }[] };
   version: { version: number };
   images: { images: { name: string; data: string }[] };

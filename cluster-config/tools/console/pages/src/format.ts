@@ -90,3 +90,7 @@ export function sentence(message: string): string {
 export function readable(name: string): string {
   return name.replace(/lambda\$(\w+)\$[0-9a-f]+\$\d+/g, "$1 (lambda)");
 }
+
+export function sharing({ pool, priority, weight }: { pool: string; priority: number; weight: number }): string {
+  return `Pool ${pool}, priority ${priority}, weight ${weight}`;
+}

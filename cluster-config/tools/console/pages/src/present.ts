@@ -12,6 +12,9 @@ export interface Visitor {
 export interface Listed extends Counts {
   condition: string;
   owner?: string;
+  pool: string;
+  priority: number;
+  weight: number;
   submittedMillis?: number;
   endedMillis?: number;
   /** Those of `failed` that failed themselves. */

@@ -2,10 +2,13 @@ import type { Pushed } from "../answers";
 import { bytes, instant, told } from "../format";
 import { Await, State, Table } from "../parts";
 import { usePushed } from "../usePushed";
+import { useVisitor } from "../visitor";
+import { Pools } from "./Pools";
 
 export function Cluster() {
   const asked = usePushed("nodes");
   const measured = usePushed("cluster");
+  const { live } = useVisitor();
   return (
     <>
       <h1>Cluster</h1>
@@ -37,6 +40,7 @@ export function Cluster() {
           )
         }
       </Await>
+      {live && <Pools />}
       <Await asked={{ ...measured, trouble: undefined }}>{(cluster) => <Measured {...cluster} />}</Await>
     </>
   );

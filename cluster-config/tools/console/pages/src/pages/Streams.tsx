@@ -1,6 +1,7 @@
+import { Buttons } from "../Actions";
 import { href } from "../address";
 import { Chart, Sparkline } from "../Chart";
-import { bytes, count, plural, roundDuration, second, sentence, told } from "../format";
+import { bytes, count, plural, roundDuration, second, sentence, sharing, told } from "../format";
 import { GraphTable } from "../GraphTable";
 import { Alert, Await, Figures, State, Table } from "../parts";
 import type { Stream } from "../present";
@@ -74,12 +75,19 @@ export function StreamPage({ name }: { name: string }) {
 
 function Details({ stream }: { stream: Stream }) {
   const { points } = stream;
+  const round = stream.rounds.at(-1);
   return (
     <>
       <p class="quiet">
         {stream.asOf ? `The metrics are as of ${time(stream.asOf)}.` : "There are no metrics yet."} To pause, resume or
         rewind the stream, use <code>akkord stream</code>.
       </p>
+      {round && (
+        <div class="heading">
+          <p class="quiet">{sharing(round)}</p>
+          {stream.state === "RUNNING" && <Buttons actions={["reassign"]} graph={round.graph} waits={[]} />}
+        </div>
+      )}
       {stream.message && <Alert>{sentence(stream.message)}</Alert>}
       <Figures
         figures={{

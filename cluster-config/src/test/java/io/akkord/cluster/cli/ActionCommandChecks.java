@@ -218,6 +218,19 @@ abstract class ActionCommandChecks {
     }
 
     @Test
+    void aReassignmentIsCheckedShownAndAudited() {
+        ada.withWeight(4).submit("moved", Task.awaiting("go", Long.class));
+        ok("reassign moved --pool urgent --priority -5");
+        assertThat(run("ada", "reassign moved --pool bob").err()).contains("may not use the pool bob");
+        assertThat(run("ada", "reassign moved").code()).isEqualTo(2);
+        assertThat(run("ada", "reassign moved --weight 0").code()).isEqualTo(2);
+        assertThat(ok("status moved")).containsPattern("pool +urgent\\s+priority +-5\\s+weight +4");
+        assertThat(cluster.audited("ada", "reassign", "moved").has("refused")).isFalse();
+        assertThat(run("vera", "pools").code()).isZero();
+        ok("cancel moved");
+    }
+
+    @Test
     void aDryRunNamesTheGraphsThatTheFilterWouldChange() {
         GraphHandle<Long> first = ada.submit("batch-1", Task.awaiting("go", Long.class));
         GraphHandle<Long> second = ada.submit("batch-2", Task.awaiting("other", Long.class));
@@ -249,6 +262,7 @@ abstract class ActionCommandChecks {
         for (String action : List.of(
                 "retry",
                 "pause",
+                "reassign --priority 5",
                 "cancel",
                 "resume --accept-changed",
                 "signal --name go --value x --type java.lang.String",

@@ -43,7 +43,8 @@ class RightsTest {
                 token(directory, "ada", "submitter")
                         + token(directory, "bob", "submitter")
                         + token(directory, "vera", "viewer")
-                        + token(directory, "olga.k", "operator"));
+                        + token(directory, "olga.k", "operator")
+                        + "\nakkord.pools { reports {}, bob.weight = 2, urgent.users = [ada] }\n");
         ada = cluster.as("ada");
         bob = cluster.as("bob");
         vera = cluster.as("vera");
@@ -92,6 +93,17 @@ class RightsTest {
                 .isInstanceOf(GraphRejectedException.class)
                 .hasMessageContaining("needs the role submitter");
         assertThat(cluster.audited("vera", "submit", "mine").has("refused")).isTrue();
+    }
+
+    @Test
+    void aUserGetsIntoOpenPoolsTheOwnOneAndThoseThatListThem() {
+        assertThat(ada.withPool("urgent").compute(lengthOf("x".repeat(600_000))))
+                .isEqualTo(600_000);
+        assertThat(bob.withPool("bob").compute(lengthOf("x"))).isOne();
+        assertThatThrownBy(() -> bob.withPool("urgent").compute(lengthOf("x".repeat(600_000))))
+                .hasMessageContaining("may not use the pool urgent; use one of [bob, reports]");
+        assertThatThrownBy(() -> bob.withPool("ada").compute(lengthOf("x"))).hasMessageContaining("may not use");
+        assertThatThrownBy(() -> ada.withPool("bob").compute(lengthOf("x"))).hasMessageContaining("may not use");
     }
 
     @Test

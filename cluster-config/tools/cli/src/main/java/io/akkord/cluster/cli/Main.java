@@ -8,6 +8,7 @@ import io.akkord.cluster.cli.graph.ExplainCommand;
 import io.akkord.cluster.cli.graph.FailuresCommand;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.graph.PauseCommand;
+import io.akkord.cluster.cli.graph.ReassignCommand;
 import io.akkord.cluster.cli.graph.ResultCommand;
 import io.akkord.cluster.cli.graph.ResumeCommand;
 import io.akkord.cluster.cli.graph.RetryCommand;
@@ -27,6 +28,7 @@ import io.akkord.cluster.cli.node.DoctorCommand;
 import io.akkord.cluster.cli.node.DrainCommand;
 import io.akkord.cluster.cli.node.NodeCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
+import io.akkord.cluster.cli.node.PoolsCommand;
 import io.akkord.cluster.cli.node.SettingsCommand;
 import io.akkord.cluster.cli.node.TokenCommand;
 import io.akkord.cluster.cli.node.UpgradeCommand;
@@ -65,6 +67,7 @@ public final class Main {
         CommandGroup commands = CommandGroup.of(root)
                 .add("node", () -> new NodeCommand(context))
                 .add("nodes", () -> new NodesCommand(context))
+                .add("pools", () -> new PoolsCommand(context))
                 .add("doctor", () -> new DoctorCommand(context))
                 .add("submit", () -> new SubmitCommand(context))
                 .add("start", () -> new StartCommand(context))
@@ -78,6 +81,7 @@ public final class Main {
                 .add("backfill", () -> new RunsCommand.Backfill(context))
                 .add("retry", () -> new RetryCommand(context))
                 .add("pause", () -> new PauseCommand(context))
+                .add("reassign", () -> new ReassignCommand(context))
                 .add("cancel", () -> new CancelCommand(context))
                 .add("delete", () -> new DeleteCommand(context))
                 .add("resume", () -> new ResumeCommand(context))

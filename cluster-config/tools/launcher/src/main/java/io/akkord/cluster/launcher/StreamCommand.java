@@ -5,6 +5,8 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
+import io.akkord.cluster.cli.action.Operator;
+import io.akkord.cluster.cli.action.SharingOptions;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandGroup;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The commands that operate a stream. They need none of its program's classes. */
-@Command(name = "stream", description = "Shows, pauses, resumes, rewinds or deletes a stream.")
+@Command(name = "stream", description = "Shows, pauses, resumes, reassigns, rewinds or deletes a stream.")
 public final class StreamCommand implements Runnable {
 
     @Spec
@@ -45,6 +47,7 @@ public final class StreamCommand implements Runnable {
                 .add("status", () -> new Status(context))
                 .add("pause", () -> new Pause(context))
                 .add("resume", () -> new Resume(context))
+                .add("reassign", () -> new Reassign(context))
                 .add("rewind", () -> new Rewind(context))
                 .add("delete", () -> new Delete(context));
     }
@@ -174,6 +177,29 @@ public final class StreamCommand implements Runnable {
             } else {
                 stream.resume();
             }
+            return show(stream);
+        }
+    }
+
+    @Command(
+            name = "reassign",
+            description = {
+                "Changes the pool, priority or weight of a running stream.",
+                "The new values apply to the present round and all later ones."
+            })
+    private static final class Reassign extends OnStream {
+        @Mixin
+        private final SharingOptions sharing = new SharingOptions();
+
+        Reassign(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        int run(StreamHandle stream, ClusterAccess access) {
+            stream.reassign(
+                    sharing.change(),
+                    Operator.of(access.session(), access.admin()).name());
             return show(stream);
         }
     }

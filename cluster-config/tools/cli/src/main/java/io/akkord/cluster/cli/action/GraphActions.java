@@ -9,6 +9,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.PendingTasks;
@@ -80,6 +81,19 @@ public final class GraphActions {
             requireNoRound(graph);
             require(graph.status().attribute(GraphStatus.PAUSED_SINCE).isEmpty(), graph, "is already paused");
             return () -> operator.admin().requests().pause(graph.status().id(), operator.name(), reason);
+        };
+    }
+
+    /** Changes the pool, the priority or the weight. A round stands for its whole stream, even if it has ended. */
+    public static GraphAction reassign(Sharing change) {
+        return (operator, graph) -> {
+            GraphId id = graph.status().id();
+            Optional<String> stream = StandingGraphs.streamOf(id.value());
+            if (stream.isPresent()) {
+                return () -> StandingGraphs.reassignStream(operator.session(), stream.get(), change, operator.name());
+            }
+            requireOpen(graph);
+            return () -> Results.await(operator.session().attach(id).reassign(change, operator.name()));
         };
     }
 

@@ -1,9 +1,12 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.admin.GraphSummary;
 import java.util.Locale;
 
@@ -50,7 +53,7 @@ public final class StatusView {
         return String.format(
                 Locale.ROOT,
                 "graph          %s%nstate          %s%nrecorded       %,d of %,d tasks%ndispatched     %,d%n"
-                        + "failed         %,d%nrecomputed     %,d%nattempts lost  %,d%nepoch          %d%s",
+                        + "failed         %,d%nrecomputed     %,d%nattempts lost  %,d%nepoch          %d%s%s",
                 status.id(),
                 word,
                 status.recorded(),
@@ -60,7 +63,22 @@ public final class StatusView {
                 status.recomputed(),
                 status.attemptsLost(),
                 status.epoch(),
+                line(status, GraphStatus.POOL) + line(status, GraphStatus.PRIORITY) + line(status, GraphStatus.WEIGHT),
                 message);
+    }
+
+    private static String line(GraphStatus status, Attributes.Key<?> key) {
+        return status.attribute(key)
+                .map(value -> String.format(Locale.ROOT, "%n%-15s%s", key.name(), value))
+                .orElse("");
+    }
+
+    /** Adds the values that are in effect, including the defaults. */
+    public static Json addSharing(Json json, GraphSummary graph) {
+        Sharing set = Sharing.of(graph.status());
+        return json.put("pool", set.pool().orElseGet(() -> AdmissionPolicy.ownPool(graph.provenance())))
+                .put("priority", set.priority().orElse(0))
+                .put("weight", set.weight().orElse(1));
     }
 
     /** How a command ends that waited for this state. */

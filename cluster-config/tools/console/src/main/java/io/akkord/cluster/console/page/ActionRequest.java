@@ -9,6 +9,7 @@ import io.akkord.cluster.cli.action.ActionReport;
 import io.akkord.cluster.cli.action.GraphAction;
 import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.action.Operator;
+import io.akkord.cluster.cli.action.SharingOptions;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.core.admin.GraphSummary;
 import java.io.IOException;
@@ -88,8 +89,18 @@ record ActionRequest(String action, List<String> graphs, boolean dryRun, Map<Str
             case "accept" -> GraphActions.acceptChangedCode();
             case "pause" -> GraphActions.pause(given.optional("reason").orElse(""));
             case "resume" -> GraphActions.resume();
+            case "reassign" -> GraphActions.reassign(
+                    SharingOptions.change(given.optional("pool"), number(given, "priority"), number(given, "weight")));
             default -> throw new SettingsException(
-                    "the action is unknown; give signal, retry, cancel, accept, pause or resume");
+                    "the action is unknown; give signal, retry, cancel, accept, pause, resume or reassign");
         };
+    }
+
+    private static Optional<Integer> number(Query given, String name) {
+        try {
+            return given.optional(name).map(Integer::valueOf);
+        } catch (NumberFormatException malformed) {
+            throw new SettingsException("the " + name + " must be a whole number");
+        }
     }
 }

@@ -2,15 +2,18 @@ package io.akkord.cluster.console.page;
 
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.operator.LiveTasks;
+import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.graph.ActivityView;
+import io.akkord.cluster.cli.node.PoolsCommand;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.PendingTasks;
+import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.TaskNames;
 
@@ -21,6 +24,21 @@ record Activity(GraphSource source) {
         return source.session()
                 .orElseThrow(() -> new SettingsException("this console shows a closed journal, in which nothing runs"))
                 .admin();
+    }
+
+    Json pools() {
+        AdminReply.Pools known = admin().requests().pools();
+        return Json.object()
+                .put("pools", PoolsCommand.json(known.pools()))
+                .put("stepMillis", PoolHistory.STEP_MILLIS)
+                .put(
+                        "history",
+                        known.history().stream()
+                                .map(series -> Json.object()
+                                        .put("pool", series.pool())
+                                        .put("firstMillis", series.firstMillis())
+                                        .put("slots", series.slots()))
+                                .toList());
     }
 
     Json running() {

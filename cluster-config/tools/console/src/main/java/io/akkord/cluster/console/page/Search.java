@@ -3,6 +3,7 @@ package io.akkord.cluster.console.page;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.cluster.cli.graph.ListCommand;
+import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.core.admin.GraphPage;
@@ -71,7 +72,7 @@ final class Search {
     }
 
     static Json json(GraphSummary summary) {
-        return ListCommand.json(summary).put("condition", summary.word());
+        return StatusView.addSharing(ListCommand.json(summary), summary).put("condition", summary.word());
     }
 
     static Json json(QueryLabel label) {

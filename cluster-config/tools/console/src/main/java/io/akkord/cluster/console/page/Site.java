@@ -73,6 +73,7 @@ public final class Site implements ConsoleRoutes {
                 get("graphs", pushed(SELDOM, query -> Search.page(source, query))),
                 get("streams", pushed(SELDOM, new StreamViews(source)::answer)),
                 get("running", pushed(EACH_SECOND, query -> activity.running())),
+                get("pools", pushed(SELDOM, query -> activity.pools())),
                 get("activity", pushed(EACH_SECOND, activity::ofGraph)),
                 get("nodes", pushed(EACH_SECOND, query -> Json.object().put("nodes", source.nodes()))),
                 get(

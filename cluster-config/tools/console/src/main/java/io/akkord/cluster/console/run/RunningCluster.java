@@ -7,6 +7,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.view.SessionView;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.graph.StreamListEntry;
 import io.akkord.cluster.cli.node.NodesCommand;
@@ -38,9 +39,9 @@ public final class RunningCluster implements GraphSource {
 
     /** @throws SettingsException if the session has no cluster, not even one in this process */
     public static RunningCluster of(Session session) {
-        Session inner = session;
+        Session inner = SessionView.unwrap(session);
         while (inner instanceof ForwardingSession forwarding) {
-            inner = forwarding.inner();
+            inner = SessionView.unwrap(forwarding.inner());
         }
         if (inner instanceof ClusterSession cluster) {
             return new RunningCluster(() -> cluster);

@@ -47,6 +47,8 @@ public final class Metrics implements AutoCloseable {
             coordinator.addTo(meters);
             registry.getPrometheusRegistry().register(new Histograms(coordinator::statistics));
             registry.getPrometheusRegistry().register(new StreamMeters(new StreamSurvey(vitals)));
+            registry.getPrometheusRegistry()
+                    .register(new PoolMeters(() -> coordinator.statistics().poolUse()));
         }
         if (plan.is(Role.WORKER)) {
             WorkerMeters.add(meters, plan.settings().worker(), vitals);
