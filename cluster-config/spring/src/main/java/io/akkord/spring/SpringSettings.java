@@ -71,6 +71,10 @@ final class SpringSettings {
             binder.bind(key, Bindable.listOf(String.class)).ifBound(found);
         } else if (setting instanceof Setting.Counts) {
             binder.bind(key, Bindable.mapOf(String.class, String.class)).ifBound(found);
+        } else if (key.equals("akkord.pools")) {
+            binder.bind(key, Bindable.mapOf(String.class, Object.class))
+                    .map(SpringSettings::withUserLists)
+                    .ifBound(found);
         } else if (setting instanceof Setting.Choice) {
             // YAML reads on and off as truth values.
             binder.bind(key, String.class)
@@ -79,6 +83,19 @@ final class SpringSettings {
         } else {
             binder.bind(key, String.class).ifBound(found);
         }
+    }
+
+    /** Spring binds a nested list as a map from its indexes. */
+    private static Map<Object, Object> withUserLists(Map<?, ?> pools) {
+        Map<Object, Object> all = new HashMap<>(pools);
+        pools.forEach((name, pool) -> {
+            if (pool instanceof Map<?, ?> keys && keys.get("users") instanceof Map<?, ?> users) {
+                Map<Object, Object> listed = new HashMap<>(keys);
+                listed.put("users", List.copyOf(users.values()));
+                all.put(name, listed);
+            }
+        });
+        return all;
     }
 
     /** Those of dispatchers, and misspelt ones, which the start refuses. Variables such as {@code AKKORD_LOG} are neither. */

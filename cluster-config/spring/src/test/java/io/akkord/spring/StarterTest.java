@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.settings.LocalPlan;
@@ -72,6 +74,27 @@ class StarterTest {
         assertThat(worker.resources()).isEqualTo(Map.of("gpu", 2));
         assertThat(SettingsReader.localResume(plan.config())).isEqualTo("off");
         assertThat(plan.config().getInt("akkord.dispatchers.actors.throughput")).isEqualTo(9);
+    }
+
+    @Test
+    void poolsAndTheValuesOfTheSessionComeFromProperties() {
+        try (var spring = Contexts.of(Map.of(
+                "akkord.directory",
+                directory.toString(),
+                "akkord.pools.live.reserved-slots",
+                0,
+                "akkord.pools.closed.users[0]",
+                "ada",
+                "akkord.session.pool",
+                "live"))) {
+            spring.refresh();
+            Session session = spring.getBean(Session.class);
+            Task<Integer> work = Task.call(String::length, "four");
+            assertThat(Sharing.of(
+                            Results.await(session.withPriority(3).submit(work).status())))
+                    .isEqualTo(Sharing.NONE.withPool("live").withPriority(3));
+            assertThatThrownBy(() -> session.withPool("closed").compute(work)).hasMessageContaining("may not use");
+        }
     }
 
     @Test
