@@ -244,12 +244,12 @@ test("an action on all matches changes nothing until its dry run is confirmed", 
 });
 
 test("an operator changes the priority of a waiting graph", async () => {
-await visit("graph=order-7");
-await button("Reassign").click();
-await page.getByLabel("Priority").fill("5");
-await inspect("Reassign");
-await button("Confirm").click();
-await sees("priority 5, weight 1");
+  await visit("graph=order-7");
+  await button("Reassign").click();
+  await page.getByLabel("Priority").fill("5");
+  await inspect("Reassign");
+  await button("Confirm").click();
+  await sees("priority 5, weight 1");
 });
 
 test("a viewer is refused each action", async () => {

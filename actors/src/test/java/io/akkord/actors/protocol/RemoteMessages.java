@@ -197,7 +197,7 @@ public final class RemoteMessages {
                 new GraphCommand.UnpauseGraph("ada", client),
                 new GraphCommand.ReassignGraph(Sharing.NONE.withPool("reports").withWeight(2), "ada", client),
                 new GraphCommand.SubmitGraph(
-                        1,
+                        2,
                         5,
                         GraphOptions.DEFAULT.withPool("reports").withPriority(-3),
                         false,

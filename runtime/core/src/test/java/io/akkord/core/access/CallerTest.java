@@ -86,6 +86,7 @@ class CallerTest {
                         Action.RESET,
                         Action.PAUSE,
                         Action.RESUME,
+                        Action.REASSIGN,
                         Action.ACCEPT_CODE,
                         Action.RESOLVE_DIVERGENCE,
                         Action.DECLARE_LOST,
