@@ -3,7 +3,6 @@ package io.akkord.actors.node;
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.access.AdmissionPolicy;
-import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.allocation.Pools;
 import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;

@@ -32,7 +32,7 @@ class GraphWakeUpsTest {
 
         assertThat(IntStream.rangeClosed(1, 1000)
                         .filter(second -> !calls.due(OPEN, 0).isEmpty()
-                                || !calls.toLookUp().isEmpty())
+                                || !calls.toLookUp(graph -> false).isEmpty())
                         .findFirst())
                 .hasValue(900);
         calls.lookedUp(Map.of());
@@ -44,7 +44,7 @@ class GraphWakeUpsTest {
         Set<String> open = Set.of("waits", "runs");
         calls.begin(open);
 
-        assertThat(calls.toLookUp()).hasSameElementsAs(open);
+        assertThat(calls.toLookUp(graph -> false)).hasSameElementsAs(open);
         assertThat(calls.due(open, 0)).isEmpty();
         calls.lookedUp(Map.of("waits", 5000L));
         assertThat(calls.due(open, 4999)).containsExactly("runs");
@@ -54,7 +54,7 @@ class GraphWakeUpsTest {
     @Test
     void aGraphThatGoesOnWhileItIsLookedUpIsNotTakenForPassivated() {
         calls.begin(OPEN);
-        assertThat(calls.toLookUp()).containsExactly("a");
+        assertThat(calls.toLookUp(graph -> false)).containsExactly("a");
         calls.asleep("a");
         calls.lookedUp(Map.of("a", Long.MAX_VALUE));
 
@@ -66,7 +66,7 @@ class GraphWakeUpsTest {
         GraphWakeUps wakeUps = new GraphWakeUps();
         Set<String> open = IntStream.range(0, 2500).mapToObj(n -> "g" + n).collect(Collectors.toSet());
         wakeUps.begin(open);
-        while (!wakeUps.toLookUp().isEmpty()) {
+        while (!wakeUps.toLookUp(graph -> false).isEmpty()) {
             wakeUps.lookedUp(Map.of());
         }
 

@@ -1,6 +1,5 @@
 package io.akkord.core.worker.slots;
 
-import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.worker.state.GraphQueue;
 import io.akkord.core.worker.state.GraphQueue.Entry;
