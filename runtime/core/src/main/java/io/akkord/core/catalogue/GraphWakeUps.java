@@ -50,8 +50,11 @@ final class GraphWakeUps {
     /** Before this time no passivated graph is due. */
     private long earliestMillis = Long.MAX_VALUE;
 
-    /** Whether all open graphs were passivated when they were last gone through, and nothing was heard since. */
-    private boolean allRest;
+    /** The open graphs that were not passivated when all were last gone through. */
+    private Set<String> running = Set.of();
+
+    /** Whether no graph has come, or has been passivated or woken, since then. */
+    private boolean isSettled;
 
     private Long lastWakeMillis = 0L;
     private long seconds;
@@ -82,11 +85,12 @@ final class GraphWakeUps {
             lastWakeMillis = wallMillis;
         }
         passivated.put(graph, lastWakeMillis);
+        isSettled = false;
     }
 
     /** What a graph says itself is newer than what the index may be about to say. */
     private void heardOf(String graph) {
-        allRest = false;
+        isSettled &= running.contains(graph);
         awake.remove(graph);
         passivated.remove(graph);
         doubtful.remove(graph);
@@ -132,10 +136,10 @@ final class GraphWakeUps {
         }
         checking.clear();
         isLookingUp = false;
-        allRest = false;
+        isSettled = false;
     }
 
-    /** Returns the graphs to wake in this second. It takes constant time while all graphs are passivated. */
+    /** Returns the graphs to wake in this second. Passivated graphs cost nothing while they stay the same. */
     List<String> due(Set<String> open, long nowMillis) {
         if (++seconds % SECONDS_BETWEEN_CALLS == 0) {
             awake.clear();
@@ -147,9 +151,15 @@ final class GraphWakeUps {
                 new ArrayList<>(doubtful.stream().limit(MOST_LOOKS_A_SECOND).toList());
         // One that does not answer is looked at again next time.
         due.forEach(doubtful::remove);
-        if (!allRest || passivated.size() != open.size() || earliestMillis <= nowMillis) {
+        if (!isSettled
+                || passivated.size() + running.size() != open.size()
+                || !open.containsAll(running)
+                || earliestMillis <= nowMillis) {
             addDue(open, nowMillis, due);
         }
+        List<String> silent = running.stream().filter(this::isSilent).toList();
+        unanswered = silent.size();
+        due.addAll(silent);
         takeQueued().stream().filter(open::contains).forEach(due::add);
         return due;
     }
@@ -169,22 +179,21 @@ final class GraphWakeUps {
     }
 
     private void addDue(Set<String> open, long nowMillis, List<String> due) {
-        int resting = 0;
-        unanswered = 0;
+        running = new LinkedHashSet<>();
         earliestMillis = Long.MAX_VALUE;
         for (String graph : open) {
             Long wakeMillis = passivated.get(graph);
-            if (wakeMillis != null) {
-                resting++;
-                earliestMillis = Math.min(earliestMillis, wakeMillis);
+            if (wakeMillis == null) {
+                running.add(graph);
+                continue;
             }
-            if (wakeMillis == null ? isSilent(graph) : wakeMillis <= nowMillis) {
+            earliestMillis = Math.min(earliestMillis, wakeMillis);
+            if (wakeMillis <= nowMillis) {
                 due.add(graph);
-                unanswered += wakeMillis == null ? 1 : 0;
             }
         }
-        allRest = resting == open.size();
-        if (resting < passivated.size()) {
+        isSettled = true;
+        if (open.size() - running.size() < passivated.size()) {
             passivated.keySet().retainAll(open);
             doubtful.retainAll(open);
         }

@@ -43,6 +43,11 @@ public final class TickPace {
         return change(false);
     }
 
+    /** Nothing is expected for a long time, so the pace slows down at the next full second. */
+    public void rest() {
+        activeAt = ticks - QUIET_TICKS;
+    }
+
     private boolean change(boolean slow) {
         boolean changes = slow != isSlow;
         isSlow = slow;

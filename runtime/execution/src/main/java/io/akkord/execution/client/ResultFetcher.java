@@ -54,7 +54,9 @@ public final class ResultFetcher {
      * @return what {@link #result(GraphId, String, CompletionStage)} begins with
      */
     CompletionStage<ClientReply> askEarly(GraphId id, String key) {
-        return gateway.awaitOnce(id.value(), client -> new GraphCommand.GetResult(key, client));
+        // A handle keeps this for as long as it lives, and the exception would take more memory than a queued graph.
+        return gateway.awaitOnce(id.value(), client -> new GraphCommand.GetResult(key, client))
+                .exceptionally(unanswered -> new ClientReply.ResultMissing(""));
     }
 
     /** Completes when the task has ended, with where its result is, or why there is none. */
@@ -64,12 +66,10 @@ public final class ResultFetcher {
 
     /** The value of an output that was asked for before; asks again if that gave none, because the graph may have been retried since. */
     CompletionStage<@Nullable Object> result(GraphId id, String key, CompletionStage<ClientReply> early) {
-        return early.handle((reply, error) -> reply == null
-                                || reply instanceof ClientReply.ResultMissing
-                                || reply instanceof ClientReply.ResultFailed
+        return early.thenCompose(
+                reply -> reply instanceof ClientReply.ResultMissing || reply instanceof ClientReply.ResultFailed
                         ? result(id, key)
-                        : take(id, key, reply, OptionalLong.empty()))
-                .thenCompose(result -> result);
+                        : take(id, key, reply, OptionalLong.empty()));
     }
 
     private CompletionStage<@Nullable Object> result(GraphId id, String key, OptionalLong since) {

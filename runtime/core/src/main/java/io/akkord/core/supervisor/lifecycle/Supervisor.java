@@ -252,6 +252,9 @@ public final class Supervisor {
             return;
         }
         links.tick();
+        if (entry.claims().mayRest()) {
+            timers.rest();
+        }
         requests.publish();
         if (!scheduler.isEnded()) {
             workers.listen();

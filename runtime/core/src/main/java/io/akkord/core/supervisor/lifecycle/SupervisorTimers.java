@@ -35,6 +35,10 @@ final class SupervisorTimers {
         }
     }
 
+    void rest() {
+        pace.rest();
+    }
+
     long ticks() {
         return pace.ticks();
     }
