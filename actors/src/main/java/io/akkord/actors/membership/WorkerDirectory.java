@@ -53,6 +53,8 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     /** A heartbeat that came on a direct connection, and is answered on one. */
     private record DirectHeartbeat(DirectoryCommand.Heartbeat beat) implements DirectoryCommand.Local {}
 
+    private static final int MOST_NOTIFIED_PAIRS = 10_000;
+
     private final LongSupplier nanoTime;
     private final DirectConnections connections;
     private final Set<ActorRef<Roster>> subscribers = new LinkedHashSet<>();
@@ -200,7 +202,11 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         @Override
         public void publish(Roster roster) {
             latest.set(roster);
-            subscribers.forEach(subscriber -> subscriber.tell(roster));
+            // Otherwise the supervisors see the change at their next tick, together with the many others of a large
+            // start.
+            if ((long) subscribers.size() * roster.workers().size() <= MOST_NOTIFIED_PAIRS) {
+                subscribers.forEach(subscriber -> subscriber.tell(roster));
+            }
         }
 
         @Override

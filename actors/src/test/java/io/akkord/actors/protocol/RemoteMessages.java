@@ -162,8 +162,8 @@ public final class RemoteMessages {
                 new CatalogueCommand.ClaimSlots(claim(), recipient(refs, "supervisor")),
                 new CatalogueCommand.QueueGraph(claim(), 9),
                 new CatalogueCommand.ReleaseSlots("g-1"),
-                new CatalogueReply.Allocated(
-                        new Allocation(3, 2, true, List.of(new SlotGrant(5, -7, shape())), "waits for a slot", true)),
+                new CatalogueReply.Allocated(new Allocation(
+                        3, 2, true, List.of(new SlotGrant(5, -7, shape())), "waits for a slot", true, false)),
                 new CatalogueReply.Granted(new Share(6, 4)));
     }
 

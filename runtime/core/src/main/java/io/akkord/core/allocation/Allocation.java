@@ -11,6 +11,13 @@ import java.util.List;
  * @param grants all that the graph has not confirmed yet
  * @param reason why the graph waits, or empty
  * @param farBack whether so many graphs are ahead of this one that it may be passivated
+ * @param renews whether the graph may refill the slots that its own tasks free, until the next answer
  */
 public record Allocation(
-        long allocator, long term, boolean contended, List<SlotGrant> grants, String reason, boolean farBack) {}
+        long allocator,
+        long term,
+        boolean contended,
+        List<SlotGrant> grants,
+        String reason,
+        boolean farBack,
+        boolean renews) {}

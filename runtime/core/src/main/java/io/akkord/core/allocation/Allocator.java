@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * supervisors dispatch without grants.
  */
 public final class Allocator {
+    /** From this number of workers on, each graph is kept to a part of them. */
+    public static final int LARGE_CLUSTER = 64;
+
     private static final long SECOND = 1_000_000_000L;
 
     /** Grants stay necessary for this long after two graphs last waited together. */
@@ -35,12 +38,14 @@ public final class Allocator {
     private static final int WOKEN_AHEAD = 16;
 
     private final long id;
-    private final boolean reservesSlots;
+    private final Residence residence;
     private final Consumer<String> wake;
     private final Books books;
     private final Map<String, Claimant> active = new LinkedHashMap<>();
     private final Map<String, Claimant> parked = new LinkedHashMap<>();
     private final Set<Claimant> untold = new LinkedHashSet<>();
+    private final Set<Claimant> renewing = new LinkedHashSet<>();
+    private boolean hasNewcomer;
     private long sequence;
     private long term;
     private boolean isContended;
@@ -50,9 +55,10 @@ public final class Allocator {
     /** @param wake must start the supervisor of a passivated graph, however many tries that takes */
     public Allocator(long id, Pools pools, Consumer<String> wake) {
         this.id = id;
-        this.reservesSlots = pools.reservesSlots();
+
         this.wake = wake;
         this.books = new Books(pools);
+        this.residence = new Residence(books);
     }
 
     /** Graphs may already be running, so nothing is granted under a quota until they have had time to report. */
@@ -77,6 +83,7 @@ public final class Allocator {
 
     public void claim(SlotClaim claim, Consumer<Allocation> supervisor, long nowNanos) {
         Claimant graph = take(claim, supervisor, nowNanos);
+        hasNewcomer |= graph.isQueued;
         boolean isAnswerDue = claim.allocator() != id || nowNanos - graph.toldNanos >= SECOND / 2;
         if (claim.obeys() ? isAnswerDue : isContended) {
             untold.add(graph);
@@ -134,6 +141,7 @@ public final class Allocator {
         Claimant graph = active.remove(name);
         if (graph != null) {
             books.remove(graph, nowNanos);
+            renewing.remove(graph);
         }
     }
 
@@ -157,6 +165,7 @@ public final class Allocator {
         if (silence > (hasQuota ? QUOTA_LAPSE_NANOS : LAPSE_NANOS)) {
             active.remove(graph.graph);
             books.remove(graph, nowNanos);
+            renewing.remove(graph);
         } else if (silence > SILENT_NANOS && !graph.isSilent) {
             books.change(graph, nowNanos, () -> {
                 graph.isSilent = true;
@@ -177,13 +186,19 @@ public final class Allocator {
         grantSlots(choice, nowNanos);
         grantSteps(choice, false, nowNanos);
         judgeContention(nowNanos);
+        if (hasNewcomer) {
+            hasNewcomer = false;
+            renewing.stream()
+                    .filter(graph -> !residence.mayStay(graph, nowNanos))
+                    .forEach(untold::add);
+        }
         untold.forEach(graph -> tell(graph, nowNanos));
         untold.clear();
     }
 
     private void grantSteps(SlotChoice choice, boolean onlyInTurn, long nowNanos) {
         for (Line line = choice.forStep(onlyInTurn); line != null; line = choice.forStep(onlyInTurn)) {
-            grant(line, SlotShape.ANY, nowNanos);
+            grant(line.first(), SlotShape.ANY, nowNanos);
         }
     }
 
@@ -198,14 +213,39 @@ public final class Allocator {
             } else {
                 // The grant ends the line's reservations, so the workers that were passed may have free slots again.
                 passed = line.reserved.isEmpty() ? passed : null;
-                grant(line, worker.key, nowNanos);
+                serve(worker, line, nowNanos);
             }
         }
     }
 
-    private void grant(Line line, long worker, long nowNanos) {
-        Claimant graph = line.first().graph();
-        Want want = line.first().want();
+    /** In a large cluster, the free slots of a worker go to one graph together if they are plain ones. */
+    private void serve(Capacity.Worker worker, Line line, long nowNanos) {
+        boolean isPlain =
+                line.key.shape().equals(SlotShape.PLAIN) && line.first().want().size() == Want.WHOLE;
+        Claimant resident = worker.resident;
+        Line.Place place = isPlain && resident != null && residence.mayStay(resident, nowNanos)
+                ? resident.places.get(0)
+                : line.first();
+        Claimant graph = place.graph();
+        worker.resident = graph;
+        do {
+            grant(place, worker.key, nowNanos);
+        } while (isPlain
+                && residence.applies()
+                && graph.entitlement.quota() == 0
+                && worker.freeSlots() >= Want.WHOLE
+                && graph.unserved(place.want()) > 0
+                && !graph.places.isEmpty());
+        if (residence.applies() && graph.seat().isSmall() && !graph.places.isEmpty()) {
+            // It would otherwise take many workers before its next claim shows that it is not small.
+            books.change(graph, nowNanos, graph::runsInParallel);
+        }
+    }
+
+    private void grant(Line.Place place, long worker, long nowNanos) {
+        Line line = place.line();
+        Claimant graph = place.graph();
+        Want want = place.want();
         int tasks = Math.min(graph.unserved(want), (Want.WHOLE + want.size() - 1) / want.size());
         int size = Math.max(Want.LEAST, Math.min(Want.WHOLE, tasks * want.size()));
         wakeHead(line, nowNanos);
@@ -228,7 +268,7 @@ public final class Allocator {
     }
 
     private void judgeContention(long nowNanos) {
-        boolean competes = reservesSlots || books.haveCompetition();
+        boolean competes = books.reservesSlots() || books.haveCompetition();
         contendedNanos = competes ? nowNanos : contendedNanos;
         if (competes != isContended && (competes || nowNanos - contendedNanos >= CALM_NANOS)) {
             isContended = competes;
@@ -240,6 +280,12 @@ public final class Allocator {
     private void tell(Claimant graph, long nowNanos) {
         if (graph.supervisor != null) {
             graph.toldNanos = nowNanos;
+            boolean renews = graph.slots > 0 && residence.mayStay(graph, nowNanos);
+            if (renews) {
+                renewing.add(graph);
+            } else {
+                renewing.remove(graph);
+            }
             QueuePosition position = QueuePosition.of(graph, books, nowNanos);
             graph.supervisor.accept(new Allocation(
                     id,
@@ -247,7 +293,8 @@ public final class Allocator {
                     isContended,
                     graph.pending.stream().map(Claimant.Pending::grant).toList(),
                     position.reason(),
-                    position.isFarBack()));
+                    position.isFarBack(),
+                    renews));
         }
     }
 }

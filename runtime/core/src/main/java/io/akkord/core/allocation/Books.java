@@ -41,7 +41,11 @@ final class Books {
         return pools.computeIfAbsent(name, any -> new PoolAccount(name, settings.get(name), clock));
     }
 
-    private GraphOrdering ordering(PoolAccount pool) {
+    boolean reservesSlots() {
+        return !reserving.isEmpty();
+    }
+
+    GraphOrdering ordering(PoolAccount pool) {
         return pool.settings.ordering().orElse(defaultOrdering);
     }
 
@@ -78,8 +82,7 @@ final class Books {
         seat.stride().served();
         seat.level().servedNanos = grant.nanos();
         graph.servedNanos = grant.nanos();
-        graph.pending.add(grant);
-        graph.recountPending();
+        graph.add(grant);
         count(graph, grant, 1, grant.nanos());
         queue(graph, grant.nanos());
     }

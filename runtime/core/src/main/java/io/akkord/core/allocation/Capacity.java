@@ -23,6 +23,10 @@ final class Capacity {
         private int slots;
         private int blocked;
 
+        /** The graph that got the last grant here. */
+        @Nullable
+        Claimant resident;
+
         private Worker(long key, long arrival) {
             this.key = key;
             this.arrival = arrival;
@@ -61,8 +65,10 @@ final class Capacity {
     private Occupancy total = new Occupancy();
     private long freeSlots;
     private long arrivals;
+    private int workerCount;
 
     void follow(List<WorkerLoad> present) {
+        workerCount = present.size();
         free.clear();
         freeSlots = 0;
         total = new Occupancy();
@@ -124,5 +130,9 @@ final class Capacity {
 
     Occupancy total() {
         return total;
+    }
+
+    int workerCount() {
+        return workerCount;
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.core.allocation;
 
 import io.akkord.core.load.GraphOrdering;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,6 +63,10 @@ final class Claimant {
         return Objects.requireNonNull(seat);
     }
 
+    void runsInParallel() {
+        isParallel = true;
+    }
+
     boolean isSmall() {
         return !isParallel && heldSeconds < SMALL_SECONDS;
     }
@@ -91,10 +96,17 @@ final class Claimant {
         return want.tasks() - pendingTasks.getOrDefault(want.shape(), 0);
     }
 
+    void add(Pending grant) {
+        pendingTasks = pending.isEmpty() ? new HashMap<>() : pendingTasks;
+        pendingTasks.merge(grant.grant().shape(), grant.tasks(), Integer::sum);
+        pending.add(grant);
+    }
+
     void recountPending() {
         pendingTasks = pending.isEmpty()
                 ? Map.of()
                 : pending.stream()
-                        .collect(Collectors.toMap(each -> each.grant().shape(), Pending::tasks, Integer::sum));
+                        .collect(Collectors.toMap(
+                                each -> each.grant().shape(), Pending::tasks, Integer::sum, HashMap::new));
     }
 }

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 public record SlotShape(Footprint footprint, Optional<String> role, long only, Set<Long> excluded) {
     public static final long ANY = 0;
 
+    public static final SlotShape PLAIN = new SlotShape(Footprint.SLOT, Optional.empty(), ANY, Set.of());
+
     /** A declared step takes no slot, so it is claimed only under a quota. */
     public static final SlotShape STEP = new SlotShape(Footprint.STEP, Optional.empty(), ANY, Set.of());
 

@@ -40,6 +40,11 @@ final class Stride {
         return pass + slots * LOOKAHEAD_SECONDS / weight;
     }
 
+    /** Whether this party would go before the other one if it had so many slots less. */
+    boolean isWithin(double tolerance, Stride other, long nowNanos) {
+        return key(nowNanos) - tolerance * LOOKAHEAD_SECONDS / weight <= other.key(nowNanos);
+    }
+
     void occupy(double change, long nowNanos) {
         advance(nowNanos);
         slots = slots + change < 1e-6 ? 0 : slots + change;

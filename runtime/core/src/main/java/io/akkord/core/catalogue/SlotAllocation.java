@@ -30,6 +30,7 @@ final class SlotAllocation {
         this.waker = waker;
         this.loads = host.loads();
         this.allocator = new Allocator(timers.wallMillis() + 1, host.pools(), waker::wakeNow);
+        loads.contention().allocatorIsHere();
         waker.leaveAlone(allocator::isParked);
         loads.onCapacityChange(() -> {
             if (!isOutdated) {

@@ -41,7 +41,7 @@ class AllocatorTest {
         final Entitlement entitlement;
         final SlotShape shape;
         final List<Holding> running = new ArrayList<>();
-        Allocation answer = new Allocation(0, 0, false, List.of(), "", false);
+        Allocation answer = new Allocation(0, 0, false, List.of(), "", false, false);
         int ready;
         long lastGrant;
 

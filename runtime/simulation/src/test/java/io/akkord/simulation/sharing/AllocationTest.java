@@ -287,4 +287,23 @@ class AllocationTest {
         assertThat(report.startsOn(0)).isNotEmpty();
         assertThat(report.graphs()).allMatch(graph -> graph.outcome() == GraphStatus.State.COMPLETED);
     }
+
+    @Test
+    void inALargeClusterGraphsStayOnTheirWorkersAndStillYieldToAnUrgentOne() {
+        Job batch = Job.batch(400, SECOND).withHints();
+        SharingReport report = SharingScenario.on(64, 2)
+                .submit(ZERO, 4, batch.ownedBy("ada"))
+                .submit(ZERO, 4, batch)
+                .submit(ofMillis(15_500), ONE.withOptions(URGENT))
+                .run();
+
+        assertThat(slots(report, "ada", 5, 15)).isBetween(58.0, 70.0);
+        assertThat(report.graphs().subList(0, 8)).allSatisfy(graph -> assertThat(graph.starts().stream()
+                        .filter(start ->
+                                start.at().toSeconds() >= 8 && start.at().toSeconds() < 15)
+                        .map(SharingReport.Start::worker)
+                        .distinct())
+                .hasSizeLessThan(24));
+        assertThat(last(report).waited()).isLessThan(SECOND);
+    }
 }

@@ -106,7 +106,9 @@ public final class Dispatcher {
             changedCode.recheck();
         }
         now = nowNanos;
-        balancer.neighbours().look(nowNanos, plan.candidates::touch);
+        if (!slots.areNeeded() || plan.ledger.hasSteps()) {
+            balancer.neighbours().look(nowNanos, plan.candidates::touch);
+        }
         if (share.isLimited()) {
             share.begin(plan.ledger.ready());
         }

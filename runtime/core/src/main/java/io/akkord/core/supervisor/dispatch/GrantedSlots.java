@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The grants that a graph may spend in one decision, and what it tells the allocator afterward. */
@@ -40,6 +41,7 @@ public final class GrantedSlots {
     private Rationing rationing = Rationing.NONE;
     private List<SlotGrant> grants = List.of();
     private List<Want> wants = List.of();
+    private List<Holding> renewable = List.of();
     private boolean isDispatching;
     private long stepGrants;
     private boolean holdsSteps;
@@ -63,6 +65,7 @@ public final class GrantedSlots {
         sizes = estimates;
         wants = List.of();
         isDispatching = false;
+        renewable = List.of();
         holdsSteps = false;
         stepGrants = given.isEmpty()
                 ? 0
@@ -72,6 +75,20 @@ public final class GrantedSlots {
         if (changes) {
             follow();
         }
+    }
+
+    /** Lets this decision refill what has become free of these holdings. */
+    public void renew(List<Holding> held) {
+        renewable = held;
+    }
+
+    private Stream<SlotGrant> renewals(Holding held) {
+        int candidate = waiting().candidate(held.worker());
+        int freed = candidate < 0 || plan().ledger.hasResources()
+                ? 0
+                : held.slots() / Want.WHOLE - plan().candidates.ready(candidate);
+        return Stream.generate(() -> new SlotGrant(0, held.worker(), SlotShape.PLAIN))
+                .limit(Math.max(0, freed));
     }
 
     private void follow() {
@@ -93,6 +110,11 @@ public final class GrantedSlots {
     List<SlotGrant> spend(Runnable dispatch, long nowNanos) {
         List<SlotGrant> unused = new ArrayList<>();
         waiting().movePartitions(grants, nowNanos);
+        if (!renewable.isEmpty()) {
+            grants = Stream.concat(grants.stream(), renewable.stream().flatMap(this::renewals))
+                    .toList();
+            renewable = List.of();
+        }
         for (Footprint footprint : grants.stream()
                 .map(grant -> grant.shape().footprint())
                 .filter(each -> !each.step())

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.internal.Affinity;
+import io.akkord.core.allocation.Allocator;
 import io.akkord.core.allocation.SlotShape;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.MinTree;
@@ -196,7 +197,12 @@ final class LiveCandidates extends TasksToPlace {
 
     /** A graph keeps a ready task for each slot on a worker that other graphs fill, too, since it would never get its turn otherwise. */
     private boolean lacksShare(int candidate) {
-        return ready(candidate) < slots[candidate] && !others[candidate].isAvoided();
+        return ready(candidate) < slots[candidate] && !others[candidate].isAvoided() && !isOverfull(candidate);
+    }
+
+    /** Hundreds of graphs that each queue tasks on every worker of a large cluster would exhaust their coordinator. */
+    private boolean isOverfull(int candidate) {
+        return followsLoad && workers.length >= Allocator.LARGE_CLUSTER && others[candidate].tasks() > slots[candidate];
     }
 
     /** Whether tasks are left, and a worker without credit could get some when other graphs leave it. */
@@ -205,7 +211,9 @@ final class LiveCandidates extends TasksToPlace {
         boolean mayGainCredit = false;
         for (int candidate = 0; candidate < workers.length && undispatched > 0; candidate++) {
             undispatched -= state.workers().inFlight(workers[candidate]);
-            mayGainCredit |= others[candidate].isAvoided() || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate));
+            mayGainCredit |= others[candidate].isAvoided()
+                    || isOverfull(candidate)
+                    || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate));
         }
         return mayGainCredit && undispatched > 0;
     }
@@ -290,7 +298,7 @@ final class LiveCandidates extends TasksToPlace {
         if (grants != null) {
             return grants.hasRoom(candidate);
         }
-        if (followsLoad && others[candidate].isDoubted()) {
+        if ((followsLoad && others[candidate].isDoubted()) || isOverfull(candidate)) {
             return false;
         }
         int worker = workers[candidate];

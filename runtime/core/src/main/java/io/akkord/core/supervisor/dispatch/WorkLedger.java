@@ -72,6 +72,10 @@ final class WorkLedger {
         }
     }
 
+    boolean hasSteps() {
+        return !stepOperations.isEmpty();
+    }
+
     boolean isStep(int task) {
         return !stepOperations.isEmpty()
                 && stepOperations.get(state.graph().operationRow(task))

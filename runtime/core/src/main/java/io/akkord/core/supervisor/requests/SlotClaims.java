@@ -50,7 +50,7 @@ public final class SlotClaims {
     private final Recipient<CatalogueReply> self;
     private @Nullable String owner;
     private @Nullable SlotClaim told;
-    private Allocation answer = new Allocation(0, 0, false, List.of(), "", false);
+    private Allocation answer = new Allocation(0, 0, false, List.of(), "", false, false);
     private Rationing rationing = Rationing.NONE;
     private boolean wasQueued;
     private boolean hasTicked;
@@ -121,7 +121,7 @@ public final class SlotClaims {
         if (!isRunning()) {
             return false;
         }
-        if (graph.nanos() - askedNanos.orElse(graph.nanos()) > Contention.PATIENCE_NANOS
+        if (graph.nanos() - askedNanos.orElse(graph.nanos()) > contention.patienceNanos()
                 && rationing != Rationing.NONE) {
             contention.unanswered(graph.nanos());
         }
@@ -147,6 +147,9 @@ public final class SlotClaims {
                 slots.explain("");
             }
             slots.begin(rationing, grants, sizes);
+            if (answer.renews() && told != null) {
+                slots.renew(told.usage().holdings());
+            }
         }
     }
 
@@ -177,7 +180,7 @@ public final class SlotClaims {
             askedNanos = OptionalLong.empty();
             servedNanos = graph.nanos();
         }
-        if ((told == null && isEmpty) || (claim.equals(told) && (isEmpty || !isReportDue))) {
+        if ((told == null && isEmpty) || (isKnown(claim) && (isEmpty || !isReportDue))) {
             return;
         }
         if (claim.obeys() && !isEmpty && askedNanos.isEmpty()) {
@@ -185,6 +188,18 @@ public final class SlotClaims {
         }
         told = claim;
         graph.host().catalogue().tell(new CatalogueCommand.ClaimSlots(claim, self));
+    }
+
+    /** A graph that has only refilled its own slots has no news. */
+    private boolean isKnown(SlotClaim claim) {
+        return claim.equals(told)
+                || (answer.renews()
+                        && told != null
+                        && claim.obeys()
+                        && claim.lastGrant() == told.lastGrant()
+                        && claim.usage().wants().size() == 1
+                        && !claim.usage().holdings().isEmpty()
+                        && claim.usage().holdings().equals(told.usage().holdings()));
     }
 
     /** The run is over. */

@@ -16,11 +16,11 @@ import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,15 +103,13 @@ public final class StandInsCommand implements Callable<Integer> {
                 Session session = cluster.connect();
                 StandIns standIns = new StandIns()) {
             Task<Long> work = Merge.graph((tasks - 1) / graphs + 1);
-            // One large graph is compiled first, because the stand-ins share this JVM and its garbage collector.
-            List<GraphHandle<Long>> submitted = new ArrayList<>(List.of(session.submit(work)));
+            // The graphs are compiled first, because the stand-ins share this JVM and its garbage collector.
+            List<GraphHandle<Long>> submitted =
+                    Stream.generate(() -> session.submit(work)).limit(graphs).toList();
             submitted.get(0).status().toCompletableFuture().join();
             standIns.start(cluster.address(), workers, slots, Duration.ofMillis(taskMillis));
-            long warmNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmSeconds);
-            while (submitted.size() < graphs) {
-                submitted.add(session.submit(work));
-            }
-            TimeUnit.NANOSECONDS.sleep(warmNanos - System.nanoTime());
+
+            TimeUnit.SECONDS.sleep(warmSeconds);
             measure(standIns, new ProcessUsage(List.of(cluster.coordinator().pid())), outcome);
             for (GraphHandle<Long> graph : submitted) {
                 graph.result()
