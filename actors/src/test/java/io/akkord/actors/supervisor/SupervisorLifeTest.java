@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.LatestWorkers;
@@ -111,7 +112,7 @@ class SupervisorLifeTest {
                 settings,
                 workers.ref(),
                 new LatestWorkers(),
-                catalogue.ref(),
+                withoutSlots(catalogue.ref()),
                 "127.0.0.1",
                 1,
                 lingering,
@@ -143,6 +144,16 @@ class SupervisorLifeTest {
             assertThat(answer(ClientReply.PartTaken.class).next()).isEqualTo(i + 1);
         }
         supervisor.tell(graph.closing(open, ActorRecipient.of(client.ref())));
+    }
+
+    /** Claims of slots come with the ticks, and so between any two other messages. */
+    private static ActorRef<CatalogueCommand> withoutSlots(ActorRef<CatalogueCommand> probe) {
+        return kit.spawn(Behaviors.receiveMessage(command -> {
+            if (!(command instanceof CatalogueCommand.ClaimSlots || command instanceof CatalogueCommand.ReleaseSlots)) {
+                probe.tell(command);
+            }
+            return Behaviors.same();
+        }));
     }
 
     private void enter() {

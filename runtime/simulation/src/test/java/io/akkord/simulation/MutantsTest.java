@@ -27,8 +27,8 @@ class MutantsTest {
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
             new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
             new Kill("old-epoch-at-worker", 676, Invariant.GRAPH_ENDS),
-            new Kill("old-epoch-at-supervisor", 491, Invariant.GRAPH_ENDS),
-            new Kill("old-incarnation-at-peer", 52, Invariant.GRAPH_ENDS),
+            new Kill("old-epoch-at-supervisor", 1052, Invariant.GRAPH_ENDS),
+            new Kill("old-incarnation-at-peer", 626, Invariant.GRAPH_ENDS),
             new Kill("unordered-frames", 28, Invariant.EXPOSED_IS_LATEST),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
             new Kill("unwritten-death", 9, Invariant.REPLAY_EQUALS_LIVE),
@@ -53,7 +53,7 @@ class MutantsTest {
             new Kill("unwritten-skip", 8, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("hasty-clean-up", 49, Invariant.CLEAN_UP_IS_LAST),
             new Kill("terminating-cancel", 27, Invariant.CLEAN_UP_IS_DONE),
-            new Kill("told-once", 1302, Invariant.ANSWER_IS_KEPT),
+            new Kill("told-once", 299, Invariant.ANSWER_IS_KEPT),
             new Kill("unwritten-interruption", 27, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("new-tokens", 25, Invariant.ONE_TOKEN),
             new Kill("unwritten-revival", 25, Invariant.REPLAY_EQUALS_LIVE),
@@ -70,9 +70,12 @@ class MutantsTest {
             new Kill("ignored-retract", 1, Invariant.NO_SLOT_IDLES),
             new Kill("unpublished-joiner", 1, Invariant.NO_SLOT_IDLES),
             new Kill("silent-backlog", 1, Invariant.NO_SLOT_IDLES),
-            new Kill("false-yield", 1, Invariant.IMPURE_IS_ONCE),
+            new Kill("false-yield", 1, Invariant.STARTED_STAYS),
+            new Kill("lost-place", 1, Invariant.NO_SLOT_IDLES),
+            new Kill("unreleased-slots", 1, Invariant.NO_SLOT_IDLES),
+            new Kill("hidden-holdings", 1, Invariant.NO_SLOT_IDLES),
             new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
-            new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
+            new Kill("pruned-failure", 40, Invariant.NAME_PROTECTS));
 
     @TestFactory
     Stream<DynamicTest> aBugIsFoundByItsSeed() {

@@ -183,7 +183,7 @@ final class Books {
 
     /** Workers already share their time by weights among a few equal graphs of quick tasks, for which grants would only cost throughput. */
     boolean haveCompetition() {
-        if (waitingForSlots() < 2) {
+        if (waiting.size() < 2 || waitingForSlots() == 0) {
             return false;
         }
         Claimant.Seat first = waiting.iterator().next().seat();

@@ -306,4 +306,15 @@ class AllocationTest {
                 .hasSizeLessThan(24));
         assertThat(last(report).waited()).isLessThan(SECOND);
     }
+
+    @Test
+    void anOwnerWithAQuotaKeepsItBesideABatchThatWantsAllSlots() {
+        SharingReport report = SharingScenario.on(2, 2)
+                .quota("ada", 2)
+                .submit(ZERO, 20, batch("ada", 8, 1000))
+                .submit(SECOND, batch("ben", 140, 1000))
+                .run();
+
+        assertThat(slots(report, "ada", 5, 60)).isGreaterThan(1.92);
+    }
 }
