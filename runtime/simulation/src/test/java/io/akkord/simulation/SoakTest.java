@@ -26,8 +26,8 @@ class SoakTest {
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** The first seeds with the rarest events: retries are expedited, and a call is suspended. */
-    private static final long[] RARE_SEEDS = {352, 504};
+    /** The first seeds with the rarest events: retries are expedited, a call is suspended, and a pause ends before a change of format. */
+    private static final long[] RARE_SEEDS = {352, 504, 1203};
 
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {

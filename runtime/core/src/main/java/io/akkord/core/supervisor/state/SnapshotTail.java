@@ -56,7 +56,8 @@ final class SnapshotTail {
             }
         }
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
-            out.unsigned(truth.version).signed(truth.pausedMillis);
+            // Older formats do not keep the time of a pause that is over, so equal states would differ in it.
+            out.unsigned(truth.version).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
             truth.schedule.writeRestTo(out);
             truth.calls().writeResetsTo(out);
             if (truth.inheritance.hasEarlierRuns()) {
