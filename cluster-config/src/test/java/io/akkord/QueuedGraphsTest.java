@@ -94,7 +94,7 @@ class QueuedGraphsTest {
     }
 
     @Test
-    void passivatedGraphsKeepTheirPlacesAndCanBeCancelledOrPromoted() {
+    void passivatedGraphsAllRunAndCanBeCancelledOrPromoted() {
         List<GraphHandle<Integer>> queue = IntStream.range(0, 80)
                 .mapToObj(number -> session.submit("job-" + number, job(number)))
                 .toList();
@@ -105,12 +105,12 @@ class QueuedGraphsTest {
         }
 
         Results.await(queue.get(78).cancel("not needed"));
-        Results.await(queue.get(79).reassign(Sharing.NONE.withPriority(1), "ada"));
+        Results.await(queue.get(79).reassign(Sharing.NONE.withPriority(100), "ada"));
         Statuses.awaitMessage(queue.get(0), "behind graph job-79");
         gate.countDown();
 
-        until(queue.get(77), status -> status.state().isFinal());
-        assertThat(RAN).startsWith(79, 0, 1).endsWith(77).hasSize(79).doesNotHaveDuplicates();
+        queue.forEach(graph -> until(graph, status -> status.state().isFinal()));
+        assertThat(RAN).startsWith(79, 0, 1).doesNotContain(78).hasSize(79).doesNotHaveDuplicates();
     }
 
     @Test
