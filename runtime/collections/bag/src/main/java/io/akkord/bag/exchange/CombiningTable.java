@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A result may grow as it is folded, so it is weighed again whenever the number of its records has doubled: that costs a constant
  * for each record. If they outgrow the memory, all leave the table.
+ *
+ * <p>The user's function continues with a decoded copy of a result that has left, and can notice that: a hash map may iterate in
+ * another order, for example. So only a table that counts shrinks for the task's neighbours.
  */
 final class CombiningTable<T, V, A> {
     /** Objects take about four times their encoding, and may double before they are weighed again. */
@@ -116,7 +119,7 @@ final class CombiningTable<T, V, A> {
             weight += weights[number];
         }
         // Both decisions need the same limit, because a table that was emptied must take no key again.
-        long memory = scope.memory();
+        long memory = onlyCounts ? scope.memory() : scope.fixedMemory();
         isFull |= weight > SHARE_FOR_KEYS * memory;
         if (weight > memory) {
             empty();

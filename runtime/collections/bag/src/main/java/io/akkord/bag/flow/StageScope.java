@@ -66,6 +66,11 @@ public final class StageScope implements Closeable {
         return Math.max(memory / MOST_SHRINKING, Math.min(memory, budget.shareBytes() / BUFFERS));
     }
 
+    /** The upper limit of {@link #memory()}, which is the same in every try. It is for decisions that can affect a result. */
+    public long fixedMemory() {
+        return memory;
+    }
+
     /** Bytes of a line, block or file that is read in one piece. */
     public int largestRecord() {
         return (int) Math.min(LARGEST_RECORD, shareOf(heap));
