@@ -14,29 +14,38 @@ import io.akkord.persistence.compat.GraphSubmittedV3;
  */
 public final class GraphEventSchema {
 
-    public static final EventSchema<GraphEvent> INSTANCE = schema();
+    public static final EventSchema<GraphEvent> INSTANCE = withCommonEvents(new SchemaTable<>(() -> Complete.TABLE));
+
+    /** A program starts sooner if the other events are loaded on first use. */
+    private static final class Complete {
+        static final SchemaTable<GraphEvent> TABLE = complete();
+    }
 
     private GraphEventSchema() {}
 
-    private static EventSchema<GraphEvent> schema() {
-        SchemaTable<GraphEvent> table = new SchemaTable<>();
+    private static SchemaTable<GraphEvent> withCommonEvents(SchemaTable<GraphEvent> table) {
         GraphFactsV1.addTo(table);
+        GraphFactsV4.addTo(table);
+        TaskFactsV1.addTo(table);
+        WorkerFactsV1.addTo(table);
+        return table;
+    }
+
+    private static SchemaTable<GraphEvent> complete() {
+        SchemaTable<GraphEvent> table = withCommonEvents(new SchemaTable<>());
         GraphSubmittedV1.addTo(table);
         GraphSubmittedV2.addTo(table);
         GraphSubmittedV3.addTo(table);
-        GraphFactsV4.addTo(table);
         CodeFactsV1.addTo(table);
         CallFactsV1.addTo(table);
         LossFactsV1.addTo(table);
         RestatementsV1.addTo(table);
-        TaskFactsV1.addTo(table);
         FutureFactsV1.addTo(table);
         WaitFactsV1.addTo(table);
         ReplayFactsV1.addTo(table);
         WorkflowFactsV1.addTo(table);
         PauseFactsV1.addTo(table);
         ScheduleFactsV1.addTo(table);
-        WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;
     }

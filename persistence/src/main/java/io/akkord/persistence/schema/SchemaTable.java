@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A schema as a table: which record holds which event in which version. Writers are found by the event's class, readers
@@ -20,6 +21,17 @@ public final class SchemaTable<E> implements EventSchema<E> {
 
     private final Map<Class<?>, Writer<E>> writers = new LinkedHashMap<>();
     private final Map<String, TreeMap<Integer, Reader<E>>> readers = new LinkedHashMap<>();
+
+    private final Supplier<SchemaTable<E>> complete;
+
+    SchemaTable() {
+        this.complete = () -> this;
+    }
+
+    /** Creates a part of a schema, which asks for the complete table only when it lacks an event. */
+    SchemaTable(Supplier<SchemaTable<E>> complete) {
+        this.complete = complete;
+    }
 
     /** The version of a type that is written from now on. The type has the name of the event's class. */
     <T extends E, V extends Record> void writes(
@@ -37,12 +49,13 @@ public final class SchemaTable<E> implements EventSchema<E> {
 
     @Override
     public List<String> types() {
-        return List.copyOf(readers.keySet());
+        return List.copyOf(complete.get().readers.keySet());
     }
 
     @Override
     public StoredBody encode(E event) {
         Writer<E> writer = writers.get(event.getClass());
+        writer = writer != null ? writer : complete.get().writers.get(event.getClass());
         if (writer == null) {
             throw new SchemaException("no journal type for " + event.getClass().getName()
                     + "; add it to the schema and to the golden files");
@@ -87,6 +100,9 @@ public final class SchemaTable<E> implements EventSchema<E> {
 
     private Reader<E> reader(StoredBody stored) {
         TreeMap<Integer, Reader<E>> versions = readers.get(stored.type());
+        if (versions == null || !versions.containsKey(stored.version())) {
+            versions = complete.get().readers.get(stored.type());
+        }
         if (versions == null) {
             throw new SchemaException("the event type \"" + stored.type() + "\" version " + stored.version()
                     + " is unknown here; a newer Akkord wrote it: use a release that is at least as new");

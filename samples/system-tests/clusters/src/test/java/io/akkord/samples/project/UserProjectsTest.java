@@ -72,7 +72,7 @@ final class UserProjectsTest {
                 .toList();
         assertThat(loaded.indexOf("example.Program$Step"))
                 .as("classes and lambdas outside the JDK that are loaded before the first step")
-                .isBetween(1, 4900);
+                .isBetween(1, 4700);
         assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 
