@@ -113,34 +113,16 @@ public record GraphOptions(
      * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
      */
     public GraphOptions withId(String value) {
-        return new GraphOptions(
-                Optional.of(GraphId.of(value)),
-                sharding,
-                ordering,
-                durability,
-                failFast,
-                fuse,
-                seed,
-                weight,
-                speculation,
-                pool,
-                priority);
+        Draft copy = new Draft(this);
+        copy.id = Optional.of(GraphId.of(value));
+        return copy.finished();
     }
 
     /** Returns a copy without a graph name. The journal stores the options in this form. */
     public GraphOptions withoutId() {
-        return new GraphOptions(
-                Optional.empty(),
-                sharding,
-                ordering,
-                durability,
-                failFast,
-                fuse,
-                seed,
-                weight,
-                speculation,
-                pool,
-                priority);
+        Draft copy = new Draft(this);
+        copy.id = Optional.empty();
+        return copy.finished();
     }
 
     /**
@@ -150,8 +132,9 @@ public record GraphOptions(
      *     the fewest input bytes
      */
     public GraphOptions withSharding(ShardingStrategy value) {
-        return new GraphOptions(
-                id, value, ordering, durability, failFast, fuse, seed, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.sharding = value;
+        return copy.finished();
     }
 
     /**
@@ -162,8 +145,9 @@ public record GraphOptions(
      * @see Task#withPriority
      */
     public GraphOptions withOrdering(Ordering value) {
-        return new GraphOptions(
-                id, sharding, value, durability, failFast, fuse, seed, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.ordering = value;
+        return copy.finished();
     }
 
     /**
@@ -177,8 +161,9 @@ public record GraphOptions(
      * @see Task#checkpointed()
      */
     public GraphOptions withDurability(Durability value) {
-        return new GraphOptions(
-                id, sharding, ordering, value, failFast, fuse, seed, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.durability = value;
+        return copy.finished();
     }
 
     /**
@@ -188,8 +173,9 @@ public record GraphOptions(
      * option stops do not run their {@linkplain Task#onCancel cleanup}, but a {@link Saga} undoes its steps.
      */
     public GraphOptions withFailFast() {
-        return new GraphOptions(
-                id, sharding, ordering, durability, true, fuse, seed, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.failFast = true;
+        return copy.finished();
     }
 
     /**
@@ -199,14 +185,16 @@ public record GraphOptions(
      * {@link Task#withKey}.
      */
     public GraphOptions withoutFusion() {
-        return new GraphOptions(
-                id, sharding, ordering, durability, failFast, false, seed, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.fuse = false;
+        return copy.finished();
     }
 
     /** Returns a copy with the given seed for {@link ShardingStrategy#RANDOM}. The default seed is 0. */
     public GraphOptions withSeed(long value) {
-        return new GraphOptions(
-                id, sharding, ordering, durability, failFast, fuse, value, weight, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.seed = value;
+        return copy.finished();
     }
 
     /**
@@ -217,8 +205,9 @@ public record GraphOptions(
      * @throws IllegalArgumentException if the weight is out of range
      */
     public GraphOptions withWeight(int value) {
-        return new GraphOptions(
-                id, sharding, ordering, durability, failFast, fuse, seed, value, speculation, pool, priority);
+        Draft copy = new Draft(this);
+        copy.weight = value;
+        return copy.finished();
     }
 
     /**
@@ -233,8 +222,9 @@ public record GraphOptions(
      * @see TaskOptions#withExpectedRun
      */
     public GraphOptions withSpeculation(double factor) {
-        return new GraphOptions(
-                id, sharding, ordering, durability, failFast, fuse, seed, weight, factor, pool, priority);
+        Draft copy = new Draft(this);
+        copy.speculation = factor;
+        return copy.finished();
     }
 
     /**
@@ -260,17 +250,45 @@ public record GraphOptions(
     /** Returns a copy in which the pool, the priority and the weight are all replaced, also by values that are not set. */
     @Experimental
     public GraphOptions withSharing(Sharing value) {
-        return new GraphOptions(
-                id,
-                sharding,
-                ordering,
-                durability,
-                failFast,
-                fuse,
-                seed,
-                value.weight().orElse(1),
-                speculation,
-                value.pool(),
-                value.priority());
+        Draft copy = new Draft(this);
+        copy.weight = value.weight().orElse(1);
+        copy.pool = value.pool();
+        copy.priority = value.priority();
+        return copy.finished();
+    }
+
+    /** Options that are being changed. */
+    private static final class Draft {
+
+        private Optional<GraphId> id;
+        private ShardingStrategy sharding;
+        private Ordering ordering;
+        private Durability durability;
+        private boolean failFast;
+        private boolean fuse;
+        private long seed;
+        private int weight;
+        private double speculation;
+        private Optional<String> pool;
+        private Optional<Integer> priority;
+
+        Draft(GraphOptions from) {
+            this.id = from.id;
+            this.sharding = from.sharding;
+            this.ordering = from.ordering;
+            this.durability = from.durability;
+            this.failFast = from.failFast;
+            this.fuse = from.fuse;
+            this.seed = from.seed;
+            this.weight = from.weight;
+            this.speculation = from.speculation;
+            this.pool = from.pool;
+            this.priority = from.priority;
+        }
+
+        GraphOptions finished() {
+            return new GraphOptions(
+                    id, sharding, ordering, durability, failFast, fuse, seed, weight, speculation, pool, priority);
+        }
     }
 }
