@@ -317,4 +317,14 @@ class AllocationTest {
 
         assertThat(slots(report, "ada", 5, 60)).isGreaterThan(1.92);
     }
+
+    @Test
+    void inALargeClusterNoSlotWaitsForASlowJournal() {
+        SharingReport report = SharingScenario.on(64, 2)
+                .latencies(ofMillis(1), ofMillis(60))
+                .submit(ZERO, 4, batch("ada", 1000, 1000))
+                .run();
+
+        assertThat(slots(report, "ada", 10, 25)).isGreaterThan(0.98 * 128);
+    }
 }

@@ -39,7 +39,7 @@ public final class Dispatcher {
     private final GraphView state;
     private final SchedulerSettings settings;
     private final WorkerSessions sessions;
-    private final TaskReports reports;
+    private final FurtherAttempts attempts;
     private final DispatchBatch batch;
     private final UnplaceableTasks unplaceable;
     private final ChangedCode changedCode;
@@ -54,7 +54,6 @@ public final class Dispatcher {
     private @Nullable DispatchPolicy policy;
     private @Nullable Placement placement;
     private long now;
-    private IntPredicate paused = task -> false;
 
     public Dispatcher(
             GraphView state,
@@ -75,7 +74,7 @@ public final class Dispatcher {
         this.slots = new GrantedSlots(state, sessions);
         this.settings = settings;
         this.sessions = sessions;
-        this.reports = reports;
+        this.attempts = new FurtherAttempts(state, reports, links, balancer, this::policy);
         this.batch = new DispatchBatch(
                 state,
                 sessions,
@@ -90,7 +89,7 @@ public final class Dispatcher {
 
     /** A task that has had an attempt does not get the next one while this holds. */
     public void pauseWhile(IntPredicate condition) {
-        paused = condition;
+        attempts.pauseWhile(condition);
     }
 
     public void dispatch(long nowNanos) {
@@ -130,7 +129,10 @@ public final class Dispatcher {
         stealing.settle(plan);
         remaining.tell(plan.ranks);
         if (slots.areNeeded()) {
-            balancer.recall(plan.held.takeOverdue(nowNanos), this::mayBeRecalled, nowNanos);
+            balancer.recall(
+                    plan.held.takeOverdue(nowNanos),
+                    task -> !slots.keepsStalledTasks() && attempts.mayBeRecalled(task),
+                    nowNanos);
         } else if (rule().followsLoad()) {
             stealing.ask(plan.candidates);
         }
@@ -157,19 +159,6 @@ public final class Dispatcher {
         return plan.candidates.setOf(task) == AllowedWorkers.ALL && !gate.guards(task) && mayGo(task);
     }
 
-    /** A result that is computed again needs no grant, because the tasks that wait for it may hold all slots. */
-    private boolean needsGrant(int task) {
-        return !state.tasks().isFinal(task) && !policy().ledger.isStep(task) && !links.concerns(task);
-    }
-
-    /** A body that has made calls would be replayed, and a task with limits would lose its permits, so these leave only for a free slot. */
-    private boolean mayBeRecalled(int task) {
-        return needsGrant(task)
-                && state.graph().options(task).limits().isEmpty()
-                && (state.calls().isEmpty()
-                        || state.calls().computedBy(task).findAny().isEmpty());
-    }
-
     public GrantedSlots slots() {
         return slots;
     }
@@ -187,7 +176,8 @@ public final class Dispatcher {
     /** Ends a decision. Tasks move only if the graph's strategy leaves their places open. */
     public void balance(long nowNanos, boolean isDispatching) {
         if (policy != null && !state.isEnded()) {
-            balancer.advance(nowNanos, isDispatching && rule().followsLoad(), slots.areNeeded());
+            balancer.advance(
+                    nowNanos, isDispatching && rule().followsLoad() && !slots.keepsStalledTasks(), slots.areNeeded());
         }
     }
 
@@ -275,14 +265,10 @@ public final class Dispatcher {
             if (!state.tasks().has(task, TaskTable.QUEUED)) {
                 continue;
             }
-            if (slots.areNeeded() && mayBeDeferred(task) && balancer.destination(task) == Balancer.ANYWHERE) {
+            if (slots.areNeeded() && attempts.mayBeDeferred(task) && balancer.destination(task) == Balancer.ANYWHERE) {
                 plan.order.defer(task);
-            } else if (!paused.test(task)
-                    && !reports.holds(task)
-                    && mayGo(task)
-                    && gate.lets(task)
-                    && chooseForQueued(plan, task)) {
-                add(plan, task, reason(task));
+            } else if (attempts.isDue(task) && mayGo(task) && gate.lets(task) && chooseForQueued(plan, task)) {
+                add(plan, task, attempts.reason(task));
             } else {
                 waiting[count++] = task;
             }
@@ -290,39 +276,6 @@ public final class Dispatcher {
         for (int i = 0; i < count; i++) {
             plan.queued.add(waiting[i]);
         }
-    }
-
-    private boolean mayBeDeferred(int task) {
-        return !paused.test(task) && !reports.holds(task) && needsGrant(task);
-    }
-
-    /** Returns a deferred task to the queue if something has happened to it meanwhile. */
-    private boolean requeues(DispatchPolicy plan, int task) {
-        if (state.tasks().attempt(task) == 0 || mayBeDeferred(task)) {
-            return false;
-        }
-        plan.order.undefer(task);
-        plan.queued.add(task);
-        return true;
-    }
-
-    private byte reasonInOrder(int task) {
-        return state.tasks().attempt(task) == 0 ? GraphEvent.TasksDispatched.REASON_FIRST : reason(task);
-    }
-
-    private byte reason(int task) {
-        if (balancer.isMoving(task) && !state.tasks().isRecorded(task)) {
-            return GraphEvent.TasksDispatched.REASON_MOVED;
-        }
-        if (state.retries().failures(task) > 0) {
-            return GraphEvent.TasksDispatched.REASON_RETRY;
-        }
-        if (state.tasks().isRecorded(task)) {
-            return GraphEvent.TasksDispatched.REASON_LINEAGE;
-        }
-        return state.tasks().has(task, TaskTable.RETRACTED)
-                ? GraphEvent.TasksDispatched.REASON_STOLEN
-                : GraphEvent.TasksDispatched.REASON_LOST;
     }
 
     /** An effect goes when its inputs are durable, anything else when they are known to come. */
@@ -446,7 +399,7 @@ public final class Dispatcher {
     private void place(DispatchPolicy plan, int task) {
         if (!mayGo(task)) {
             plan.order.block(task);
-        } else if (!requeues(plan, task) && gate.lets(task)) {
+        } else if (!attempts.requeues(task) && gate.lets(task)) {
             choose(plan, task);
         }
     }
@@ -456,7 +409,7 @@ public final class Dispatcher {
         if (plan.ledger.isStep(task)
                 ? chooseForStep(plan, task)
                 : slots.covers(task, plan.candidates.credit()) && rule().place(task, plan.candidates, choice)) {
-            add(plan, task, reasonInOrder(task));
+            add(plan, task, attempts.reasonInOrder(task));
         } else if (choice.candidate >= 0) {
             plan.byWorker.put(choice.candidate, task);
             plan.candidates.wake(choice.candidate);
@@ -506,9 +459,9 @@ public final class Dispatcher {
             plan.byWorker.take(candidate, task);
             if (!mayGo(task)) {
                 plan.order.block(task);
-            } else if (!requeues(plan, task)) {
+            } else if (!attempts.requeues(task)) {
                 rule().score(task, candidate, plan.candidates, choice);
-                add(plan, task, reasonInOrder(task));
+                add(plan, task, attempts.reasonInOrder(task));
             }
         }
     }

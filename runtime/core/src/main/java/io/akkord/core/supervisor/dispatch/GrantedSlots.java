@@ -42,6 +42,8 @@ public final class GrantedSlots {
     private List<SlotGrant> grants = List.of();
     private List<Want> wants = List.of();
     private List<Holding> renewable = List.of();
+    private boolean isRenewing;
+    private boolean prefetches;
     private boolean isDispatching;
     private long stepGrants;
     private boolean holdsSteps;
@@ -65,6 +67,7 @@ public final class GrantedSlots {
         sizes = estimates;
         wants = List.of();
         isDispatching = false;
+        isRenewing = false;
         renewable = List.of();
         holdsSteps = false;
         stepGrants = given.isEmpty()
@@ -77,16 +80,33 @@ public final class GrantedSlots {
         }
     }
 
-    /** Lets this decision refill what has become free of these holdings. */
-    public void renew(List<Holding> held) {
-        renewable = held;
+    /**
+     * Lets this decision refill what has become free of the holdings. While many tasks remain, it also queues one behind each slot of a
+     * worker that the graph has to itself, so that no slot waits for a commit.
+     */
+    public void renew(SlotUsage claimed) {
+        renewable = claimed.holdings();
+        isRenewing = true;
+        long held = 0;
+        for (Holding holding : renewable) {
+            held += holding.slots() / Want.WHOLE;
+        }
+        prefetches = claimed.wants().size() == 1 && claimed.wants().get(0).tasks() > 2 * held;
+    }
+
+    /** Whether stalled tasks stay on their workers, because the graph may keep those and has other tasks for any free slot. */
+    boolean keepsStalledTasks() {
+        return isRenewing && !wants.isEmpty();
     }
 
     private Stream<SlotGrant> renewals(Holding held) {
         int candidate = waiting().candidate(held.worker());
-        int freed = candidate < 0 || plan().ledger.hasResources()
-                ? 0
-                : held.slots() / Want.WHOLE - plan().candidates.ready(candidate);
+        if (candidate < 0 || plan().ledger.hasResources()) {
+            return Stream.empty();
+        }
+        int slots = held.slots() / Want.WHOLE;
+        int queued = prefetches && slots == plan().candidates.slots(candidate) ? slots : 0;
+        int freed = slots + queued - plan().candidates.ready(candidate);
         return Stream.generate(() -> new SlotGrant(0, held.worker(), SlotShape.PLAIN))
                 .limit(Math.max(0, freed));
     }

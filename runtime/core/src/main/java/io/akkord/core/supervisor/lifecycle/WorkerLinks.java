@@ -29,6 +29,9 @@ final class WorkerLinks {
     /** The links that have sent or received something since the last flush, by worker number. */
     private final BitSet active = new BitSet();
 
+    /** The links that may owe or await an acknowledgement. */
+    private final BitSet unsettled = new BitSet();
+
     WorkerLinks(GraphContext graph) {
         this.graph = graph;
     }
@@ -110,13 +113,18 @@ final class WorkerLinks {
                 link.end().flush(now);
             }
         }
+        unsettled.or(active);
         active.clear();
     }
 
     void tick() {
         long now = graph.nanos();
-        for (Link link : links.values()) {
-            if (link.end().tick(now)) {
+        unsettled.or(active);
+        for (int worker = unsettled.nextSetBit(0); worker >= 0; worker = unsettled.nextSetBit(worker + 1)) {
+            Link link = links.get(worker);
+            if (link == null || link.end().isIdle()) {
+                unsettled.clear(worker);
+            } else if (link.end().tick(now)) {
                 link.route().doubt();
             }
         }

@@ -84,11 +84,12 @@ public final class SlotClaims {
     void answered(Allocation next) {
         contention.answered(next.allocator(), next.term(), next.contended(), graph.nanos());
         lastGrant = next.allocator() == answer.allocator() ? lastGrant : 0;
+        boolean mustYield = answer.renews() && !next.renews();
         answer = next;
         askedNanos = OptionalLong.empty();
         wasQueued = false;
         slots.explain(next.reason());
-        if (isRunning() && (!newGrants().isEmpty() || rationing() != rationing)) {
+        if (isRunning() && (mustYield || !newGrants().isEmpty() || rationing() != rationing)) {
             graph.requestDecision();
         }
     }
@@ -148,7 +149,7 @@ public final class SlotClaims {
             }
             slots.begin(rationing, grants, sizes);
             if (answer.renews() && told != null) {
-                slots.renew(told.usage().holdings());
+                slots.renew(told.usage());
             }
         }
     }

@@ -19,16 +19,13 @@ public final class StatusReport {
 
     /** The status, with what there is to say of it; its epoch is 0 if there is nothing of the graph, or nothing any more. */
     public static GraphStatus of(GraphView state, GraphId id, int liveWorkers, Optional<String> message) {
-        int dispatched = 0;
-        for (int worker = 0; worker < state.workers().count(); worker++) {
-            dispatched += state.workers().inFlight(worker);
-        }
+
         return new GraphStatus(
                 id,
                 stateOf(state),
                 state.tasks().count(),
                 state.counts().recorded(),
-                dispatched,
+                state.workers().inFlight(),
                 state.counts().failed(),
                 state.counts().recomputed(),
                 state.counts().attemptsLost(),

@@ -19,10 +19,12 @@ public final class WorkerTable {
     private final List<String> ids = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<String> nodes = new ArrayList<>();
+    private final BitSet named = new BitSet();
     private final BitSet adopted = new BitSet();
     private int[] inFlight = new int[4];
     private int[] held = new int[4];
     private int firstKnown;
+    private int allInFlight;
 
     void seen(GraphEvent.WorkerSeen seen) {
         add(seen.worker(), seen.workerId(), seen.node());
@@ -45,6 +47,7 @@ public final class WorkerTable {
             nodes.add("");
         }
         ids.set(worker, id);
+        named.set(worker);
         nodes.set(worker, node);
         numbers.putIfAbsent(id, worker);
         if (ids.size() > inFlight.length) {
@@ -91,6 +94,7 @@ public final class WorkerTable {
 
     void changeInFlight(int worker, int by) {
         inFlight[worker] += by;
+        allInFlight += by;
     }
 
     void changeHeld(int worker, int by) {
@@ -100,6 +104,11 @@ public final class WorkerTable {
     /** Tasks that are dispatched to a worker and not finished. */
     public int inFlight(int worker) {
         return worker < inFlight.length ? inFlight[worker] : 0;
+    }
+
+    /** Returns the sum of {@link #inFlight(int)} over all workers. */
+    public int inFlight() {
+        return allInFlight;
     }
 
     /** Results that a worker is believed to hold. */
@@ -113,7 +122,12 @@ public final class WorkerTable {
     }
 
     public boolean contains(int worker) {
-        return worker < ids.size() && !ids.get(worker).isEmpty();
+        return named.get(worker);
+    }
+
+    /** Returns the first recorded number from this one on, or -1. */
+    public int next(int from) {
+        return named.nextSetBit(from);
     }
 
     /** Returns the first number from this one on that a new worker can have. */
@@ -177,7 +191,7 @@ public final class WorkerTable {
             }
             add(worker, id, in.text());
             adopted.set(worker, in.oneByte() == 1);
-            inFlight[worker] = in.unsignedInt();
+            changeInFlight(worker, in.unsignedInt());
         }
     }
 }

@@ -82,8 +82,7 @@ public final class Passivation {
     }
 
     private boolean isNothingUnderWay() {
-        return IntStream.range(0, state.workers().count())
-                .allMatch(worker -> state.workers().inFlight(worker) == 0);
+        return state.workers().inFlight() == 0;
     }
 
     private boolean onlyWaits(boolean isQueued) {

@@ -105,6 +105,9 @@ public final class ChangedCode {
 
     /** What the graph's status says. */
     public Optional<String> message() {
+        if (inTheWay.isEmpty()) {
+            return Optional.empty();
+        }
         return changedCode()
                 .or(() -> MissingInstances.message(state, sessions, rowsOf(inTheWay)))
                 .or(() -> UnusableCode.message(sessions, inTheWay))

@@ -184,7 +184,9 @@ public final class WorkerArrivals {
     /** Workers that the journal names, that hold or run something, and that have not come back. */
     public List<Integer> missing() {
         List<Integer> gone = new ArrayList<>();
-        for (int worker = 0; worker < state.workers().count(); worker++) {
+        for (int worker = state.workers().next(0);
+                worker >= 0;
+                worker = state.workers().next(worker + 1)) {
             if (state.workers().isInvolved(worker) && sessions.get(worker) == null) {
                 gone.add(worker);
             }
