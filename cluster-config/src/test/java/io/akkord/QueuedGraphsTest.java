@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +52,10 @@ class QueuedGraphsTest {
         node = AkkordNode.startLocal(ConfigFactory.parseMap(Map.of(
                         "akkord.directory",
                         directory.toString(),
+                        "akkord.coordinator.queued-graphs-limit",
+                        100,
+                        "akkord.pools.reports.weight",
+                        1,
                         "akkord.worker.slots",
                         2,
                         "akkord.worker.resources.gpu",
@@ -126,5 +132,23 @@ class QueuedGraphsTest {
 
         assertThat(other.await()).isEqualTo(2);
         assertThat(RAN).containsExactly(2);
+    }
+
+    @Test
+    void aFullQueueHoldsUpTheSubmissionsOfItsOwnPoolOnly() {
+        IntStream.range(0, 100).forEach(number -> session.submit(job(number)));
+        Stream.generate(node.access().admin().requests()::pools)
+                .filter(known -> known.pools().stream().anyMatch(pool -> pool.queuedGraphs() == 100))
+                .findFirst()
+                .orElseThrow();
+
+        CompletableFuture<Integer> late =
+                CompletableFuture.supplyAsync(() -> session.compute(Task.call(QueuedGraphsTest::note, -1)));
+        assertThat(session.withPool("reports").compute(Task.call(QueuedGraphsTest::note, -2)))
+                .isEqualTo(-2);
+        assertThat(late).failsWithin(Duration.ofSeconds(1)).withThrowableOfType(TimeoutException.class);
+
+        gate.countDown();
+        assertThat(late.join()).isEqualTo(-1);
     }
 }

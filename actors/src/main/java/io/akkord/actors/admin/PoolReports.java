@@ -17,7 +17,9 @@ import io.akkord.core.allocation.PoolUse;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -32,7 +34,7 @@ public final class PoolReports implements Extension {
     private final Statistics statistics;
     private boolean isAsking;
     private long answeredNanos = AwakeClock.nanoTime();
-    private long queuedElsewhere;
+    private Map<String, Integer> queuedElsewhere = Map.of();
 
     private PoolReports(ActorSystem<?> system) {
         this.system = system;
@@ -43,8 +45,8 @@ public final class PoolReports implements Extension {
         return system.registerExtension(Id.INSTANCE);
     }
 
-    /** Returns the last known number of queued graphs without waiting. Other nodes are asked only while somebody calls this. */
-    public long queuedGraphs() {
+    /** Returns the last known number of queued graphs by pool, without waiting. Other nodes are asked only while somebody calls this. */
+    public Map<String, Integer> queuedGraphs() {
         List<PoolUse> own = statistics.poolUse();
         return own.isEmpty() && mayAskOthers() ? queuedElsewhere() : queuedIn(own);
     }
@@ -53,22 +55,28 @@ public final class PoolReports implements Extension {
         return !Addresses.isAlone(system) && ClusterVersions.get(system).supports(ClusterFeature.ALLOCATION);
     }
 
-    private synchronized long queuedElsewhere() {
+    private synchronized Map<String, Integer> queuedElsewhere() {
         if (!isAsking && AwakeClock.isOver(FRESH, answeredNanos)) {
             isAsking = true;
             ofAll(false).thenAccept(this::learn);
         }
-        return AwakeClock.isOver(BELIEVED, answeredNanos) ? 0 : queuedElsewhere;
+        return AwakeClock.isOver(BELIEVED, answeredNanos) ? Map.of() : queuedElsewhere;
     }
 
     private synchronized void learn(AdminReply reply) {
         isAsking = false;
         answeredNanos = AwakeClock.nanoTime();
-        queuedElsewhere = reply instanceof AdminReply.Pools known ? queuedIn(known.pools()) : 0;
+        queuedElsewhere = reply instanceof AdminReply.Pools known ? queuedIn(known.pools()) : Map.of();
     }
 
-    private static long queuedIn(List<PoolUse> pools) {
-        return pools.stream().mapToLong(PoolUse::queuedGraphs).sum();
+    private static Map<String, Integer> queuedIn(List<PoolUse> pools) {
+        Map<String, Integer> queued = new HashMap<>();
+        for (PoolUse use : pools) {
+            if (use.queuedGraphs() > 0) {
+                queued.put(use.pool(), use.queuedGraphs());
+            }
+        }
+        return queued;
     }
 
     CompletionStage<AdminReply> answer(AdminCommand.GetPools get) {

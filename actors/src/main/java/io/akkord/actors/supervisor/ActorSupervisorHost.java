@@ -42,6 +42,7 @@ import io.akkord.execution.checkpoint.StoredGraphFiles;
 import io.akkord.execution.log.CoreLog;
 import io.akkord.execution.trace.GraphSpans;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -152,7 +153,7 @@ final class ActorSupervisorHost implements SupervisorHost {
     }
 
     @Override
-    public long queuedGraphs() {
+    public Map<String, Integer> queuedGraphs() {
         return PoolReports.get(context.getSystem()).queuedGraphs();
     }
 

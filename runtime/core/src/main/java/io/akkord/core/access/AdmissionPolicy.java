@@ -50,12 +50,25 @@ public record AdmissionPolicy(Map<String, Set<String>> usersByPool, boolean chec
                         : "the cluster has no pool " + pool + remedy);
     }
 
-    /** Returns why no further graph may join a queue of this length. */
-    public Optional<String> refusalOfQueue(long queuedGraphs) {
-        return queuedGraphs < queueLimit
+    /** @param queued the lengths of the queues that are not empty, by pool */
+    public boolean isFull(Map<String, Integer> queued) {
+        return total(queued) >= queueLimit;
+    }
+
+    private static long total(Map<String, Integer> queued) {
+        long sum = 0;
+        for (int graphs : queued.values()) {
+            sum += graphs;
+        }
+        return sum;
+    }
+
+    /** Returns why a pool may queue no further graph. It may always use an equal part of the limit, so no other can lock it out. */
+    public Optional<String> refusalOfQueue(String pool, Map<String, Integer> queued) {
+        return !isFull(queued) || (long) queued.getOrDefault(pool, 0) * queued.size() < queueLimit
                 ? Optional.empty()
                 : Optional.of(
-                        queuedGraphs + " graphs are waiting for slots, and akkord.coordinator.queued-graphs-limit is "
+                        total(queued) + " graphs are waiting for slots, and akkord.coordinator.queued-graphs-limit is "
                                 + queueLimit + "; submit the graph later, add workers, or raise the limit");
     }
 }

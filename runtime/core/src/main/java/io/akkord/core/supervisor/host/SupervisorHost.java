@@ -13,6 +13,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.time.Timers;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -49,9 +50,9 @@ public interface SupervisorHost {
         return AdmissionPolicy.OPEN;
     }
 
-    /** Returns how many graphs of the whole cluster were waiting for a slot a moment ago. */
-    default long queuedGraphs() {
-        return 0;
+    /** Returns how many graphs of the whole cluster were waiting for a slot a moment ago, by pool. */
+    default Map<String, Integer> queuedGraphs() {
+        return Map.of();
     }
 
     default Resumption resumption() {

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.requests;
 
 import io.akkord.api.Attributes;
 import io.akkord.api.StandingGraphs;
+import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.access.Users;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.Provenance;
@@ -11,7 +12,9 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.host.GraphContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Applies the coordinator's admission policy to one graph. */
 record Admission(GraphContext graph) {
@@ -24,8 +27,9 @@ record Admission(GraphContext graph) {
                 .pool()
                 .filter(pool -> !pool.equals(submit.inheritedPool().orElse(""))
                         && !graph.host().admission().isOpenToAll(pool, users()))
-                .flatMap(pool -> refusalOfPool(pool, submit))
-                .or(() -> isExempt(submit) ? Optional.empty() : refusalOfQueue());
+                .flatMap(pool ->
+                        byClient(submit, client -> refusalOfPool(pool, client).map(ClientReply.Refused::new)))
+                .or(() -> isExempt(submit) ? Optional.empty() : refusalOfQueue(submit));
     }
 
     Optional<String> refusal(GraphCommand.ReassignGraph reassign) {
@@ -38,7 +42,8 @@ record Admission(GraphContext graph) {
     }
 
     /** The owner is in the tasks, and parts that do not fit together are left for the scheduler to refuse. */
-    private Optional<ClientReply> refusalOfPool(String pool, GraphCommand.SubmitGraph submit) {
+    private Optional<ClientReply> byClient(
+            GraphCommand.SubmitGraph submit, Function<Optional<Provenance>, Optional<ClientReply>> refusal) {
         List<byte[]> parts = new ArrayList<>();
         graph.state().submission().parts().stream()
                 .limit(Math.max(0, submit.parts() - 1))
@@ -49,8 +54,7 @@ record Admission(GraphContext graph) {
             return Optional.empty();
         }
         try {
-            return refusalOfPool(pool, SegmentCodec.decode(tasks).program().provenance())
-                    .map(ClientReply.Refused::new);
+            return refusal.apply(SegmentCodec.decode(tasks).program().provenance());
         } catch (IllegalArgumentException malformed) {
             return Optional.of(new ClientReply.Refused("the graph is malformed: " + malformed.getMessage()));
         }
@@ -71,10 +75,20 @@ record Admission(GraphContext graph) {
                 || StandingGraphs.streamOf(id).isPresent();
     }
 
-    private Optional<ClientReply> refusalOfQueue() {
+    private Optional<ClientReply> refusalOfQueue(GraphCommand.SubmitGraph submit) {
+        Map<String, Integer> queued = graph.host().queuedGraphs();
+        return graph.host().admission().isFull(queued)
+                ? byClient(
+                        submit,
+                        client ->
+                                refusalOfQueue(submit.options().pool().orElse(AdmissionPolicy.ownPool(client)), queued))
+                : Optional.empty();
+    }
+
+    private Optional<ClientReply> refusalOfQueue(String pool, Map<String, Integer> queued) {
         return graph.host()
                 .admission()
-                .refusalOfQueue(graph.host().queuedGraphs())
+                .refusalOfQueue(pool, queued)
                 .map(why -> new ClientReply.Refused(
                         why, Attributes.NONE.with(AttributeKeys.TEMPORARY, true).with(AttributeKeys.QUEUE_FULL, true)));
     }

@@ -52,17 +52,17 @@ class AdmissionTest {
 
     @Test
     void aFullQueueRefusesANewGraphButNotAnExistingName() {
-        host.queuedGraphs = 10;
+        host.queuedGraphs = Map.of("reports", 10);
         assertThat(submit("reports", Optional.empty())).contains("akkord.coordinator.queued-graphs-limit is 10");
-        host.queuedGraphs = 9;
+        host.queuedGraphs = Map.of("reports", 9);
         assertThat(submit("reports", Optional.empty())).isEmpty();
-        host.queuedGraphs = 10;
+        host.queuedGraphs = Map.of("closed", 10);
         assertThat(submit("closed", Optional.empty())).isEmpty();
     }
 
     @Test
     void aChildPassesAFullQueueAndKeepsARemovedPoolButCannotChooseAClosedOne() {
-        host.queuedGraphs = 10;
+        host.queuedGraphs = Map.of("removed", 10);
         assertThat(submit("closed", Optional.of("removed"))).contains("akkord.pools.closed.users");
         assertThat(submit("removed", Optional.of("removed"))).isEmpty();
     }
@@ -75,5 +75,13 @@ class AdmissionTest {
         assertThat(Sharing.of(
                         GraphState.fromSnapshot(replayed.toSnapshot()).view().options()))
                 .isEqualTo(Sharing.NONE.withPool("reports").withPriority(-4).withWeight(2));
+    }
+
+    @Test
+    void theFullQueueOfOnePoolLeavesAnotherItsPartOfTheLimit() {
+        host.queuedGraphs = Map.of("bob", 10, "reports", 5);
+        assertThat(submit("reports", Optional.empty())).contains("15 graphs are waiting");
+        host.queuedGraphs = Map.of("bob", 10, "reports", 4);
+        assertThat(submit("reports", Optional.empty())).isEmpty();
     }
 }

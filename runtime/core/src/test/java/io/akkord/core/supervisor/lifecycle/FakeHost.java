@@ -49,7 +49,7 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     Duration cleanupTime = Duration.ZERO;
     boolean hasStopped;
     AdmissionPolicy admission = AdmissionPolicy.OPEN;
-    long queuedGraphs;
+    Map<String, Integer> queuedGraphs = Map.of();
 
     private final SupervisorSettings settings = SupervisorSettings.usual("here", SchedulerSettings.USUAL);
     private final SupervisorMailbox mailbox = new SupervisorMailbox(this, this);
@@ -212,7 +212,7 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
     }
 
     @Override
-    public long queuedGraphs() {
+    public Map<String, Integer> queuedGraphs() {
         return queuedGraphs;
     }
 
