@@ -18,6 +18,7 @@ import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.trace.Tracing;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,8 +45,8 @@ public final class GraphMeter {
 
     private int secondsToNext;
 
-    /** When each of the tasks began that occupy a slot. Other threads read it. */
-    private volatile Map<Integer, Long> runningSince = new ConcurrentHashMap<>();
+    /** When each running task began, once for each of its slots. Other threads read it. */
+    private volatile Map<Integer, List<Long>> runningSince = new ConcurrentHashMap<>();
 
     public GraphMeter(
             ActorSystem<?> system,
@@ -115,17 +116,23 @@ public final class GraphMeter {
         }
         statistics.busy.ended(
                 IntStream.range(0, batch.count())
-                        .filter(row -> !isStep(batch.tasks()[row]))
+                        .mapMulti((row, slots) -> {
+                            for (int slot = slotsOf(batch.tasks()[row]); slot > 0; slot--) {
+                                slots.accept(row);
+                            }
+                        })
                         .mapToLong(row -> 1000L * batch.runMicros()[row]),
                 AwakeClock.nanoTime());
     }
 
-    private boolean isStep(int task) {
-        return state.graph().operation(task).isStep();
+    private int slotsOf(int task) {
+        return state.graph().operation(task).isStep()
+                ? 0
+                : state.graph().options(task).slots();
     }
 
     LongStream runningSince() {
-        return runningSince.values().stream().mapToLong(Long::longValue);
+        return runningSince.values().stream().flatMap(List::stream).mapToLong(Long::longValue);
     }
 
     private OperationTimes.Times timesOf(int task) {
@@ -150,8 +157,9 @@ public final class GraphMeter {
             survey = look(running);
             secondsToNext = state.tasks().count() / TASKS_A_SECOND;
         }
-        running.keySet().removeIf(this::isStep);
-        runningSince = new ConcurrentHashMap<>(running);
+        Map<Integer, List<Long>> bySlot = new ConcurrentHashMap<>();
+        running.forEach((task, since) -> bySlot.put(task, Collections.nCopies(slotsOf(task), since)));
+        runningSince = bySlot;
         GraphStatus status = scheduler.status(id);
         statistics.noteStatus(status, 0);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));

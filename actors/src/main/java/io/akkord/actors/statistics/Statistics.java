@@ -140,11 +140,16 @@ public final class Statistics implements Extension {
                 .toList();
     }
 
-    /** Returns the slots that would do this work in the given time, or those that are busy if they are more. */
+    /** Returns the slots that would do this work in the given time, or those that are busy if they are more. While there is work, unused reserves are added. */
     public double desiredSlots(Duration target) {
         double busySlots =
                 busy.mean(graphs.keySet().stream().flatMapToLong(GraphMeter::runningSince), AwakeClock.nanoTime());
-        return DesiredWorkers.slots(demands(), busySlots, target);
+        double forWork = DesiredWorkers.slots(demands(), busySlots, target);
+        boolean hasWork = forWork > 0 || poolUse.stream().anyMatch(pool -> pool.slots() > 0 || pool.queuedGraphs() > 0);
+        return forWork
+                + (hasWork
+                        ? poolUse.stream().mapToDouble(PoolUse::unusedReserve).sum()
+                        : 0);
     }
 
     /** Returns why {@link #graphs} may lack work at this moment. */

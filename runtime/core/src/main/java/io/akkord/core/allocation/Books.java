@@ -109,14 +109,7 @@ final class Books {
         graph.pending.forEach(grant -> count(graph, grant, sign, nowNanos));
         countForOwner(graph, (long) sign * graph.usage.quotaOnly() * Want.WHOLE);
         if (graph.supervisor == null) {
-            graph.seat().pool().passivatedMicros += sign * graph.usage.remainingMicros();
-            graph.seat().pool().passivatedTasks +=
-                    sign * graph.usage.wants().stream().mapToLong(Want::tasks).sum();
-            graph.seat().pool().unknownTasks += sign
-                    * graph.usage.wants().stream()
-                            .filter(want -> want.micros() == 0)
-                            .mapToLong(Want::tasks)
-                            .sum();
+            graph.seat().pool().countPassivated(graph.usage, sign);
         } else if (sign > 0) {
             graph.usage.wants().forEach(graph.seat().pool()::learn);
         }

@@ -1,5 +1,6 @@
 package io.akkord.core.allocation;
 
+import io.akkord.core.scaling.DesiredWorkers;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -15,11 +16,11 @@ final class PoolAccount {
     private final Map<Long, PriorityLevel> levels = new HashMap<>();
     private double dominantSlots;
     int queuedGraphs;
-    long passivatedTasks;
-    long passivatedMicros;
+    private long passivatedTasks;
+    private long passivatedMicros;
 
     /** The passivated tasks whose run time was unknown. They are taken to be like those that live graphs now wait with. */
-    long unknownTasks;
+    private long unknownTasks;
 
     private double typicalMicros;
 
@@ -39,6 +40,21 @@ final class PoolAccount {
         if (--level.members == 0) {
             levels.remove(level.priority);
         }
+    }
+
+    /** A graph's work is capped by itself, since its long task would otherwise be spread over the slots of other graphs. */
+    void countPassivated(SlotUsage graph, int sign) {
+        long slots = 0;
+        long micros = graph.remainingMicros();
+        for (Want want : graph.wants()) {
+            long wanted =
+                    (long) want.tasks() * Math.max(1, want.shape().footprint().slots());
+            slots += wanted;
+            micros += (wanted - want.tasks()) * want.micros();
+            unknownTasks += want.micros() == 0 ? sign * wanted : 0;
+        }
+        passivatedTasks += sign * slots;
+        passivatedMicros += sign * Math.min(micros, slots * (DesiredWorkers.USUAL_TARGET.toNanos() / 1000));
     }
 
     void learn(Want want) {

@@ -274,4 +274,13 @@ class AllocatorTest {
         }
         assertThat(jobs).allMatch(job -> job.ready == 0);
     }
+
+    @Test
+    void aParkedGraphAsksForTheSlotsOfItsTasksAndNoMoreHoweverLongTheyAre() {
+        allocator.park(new Job("wide", "ada", shape(TaskOptions.DEFAULT.withSlots(4)), 1).claim(), now);
+        micros = 3_600_000_000L;
+        allocator.park(new Job("long", "ada", SLOT, 1).claim(), now);
+
+        assertThat(allocator.eachSecond(now)).containsExactly(new PoolUse("ada", Pool.DEFAULT, 0, 2, 5, 34_000_000));
+    }
 }

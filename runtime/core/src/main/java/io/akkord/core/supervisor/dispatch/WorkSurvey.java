@@ -116,7 +116,7 @@ public record WorkSurvey(
             if (state.graph().operation(task).isStep()) {
                 runnableSteps++;
             } else {
-                runnable++;
+                runnable += state.graph().options(task).slots();
             }
         }
 
@@ -126,7 +126,9 @@ public record WorkSurvey(
                     || state.graph().options(task).expectedRun().isPresent();
             long guess = isKnown ? 0 : guesses.applyAsLong(operation);
             long micros = guess > 0 ? guess : costs.runMicros(task);
-            workMicros += state.graph().operation(task).isStep() ? micros / (double) STEPS_A_SLOT : (double) micros;
+            workMicros += state.graph().operation(task).isStep()
+                    ? micros / (double) STEPS_A_SLOT
+                    : (double) micros * state.graph().options(task).slots();
         }
 
         private boolean waitsForCall(int task) {

@@ -142,4 +142,11 @@ class WorkSurveyTest {
         assertThat(survey(0).dispatched()).isEqualTo(2);
         assertThat(survey(0).demand().runnable()).isEqualTo(1);
     }
+
+    @Test
+    void aTaskAsksForAllOfItsSlots() {
+        bench.submit(OF_A_MINUTE.withSlots(8), GraphOptions.DEFAULT, true, NONE, NONE, NONE);
+
+        assertThat(survey(0).demand()).isEqualTo(new Demand(16 * MINUTE, 16));
+    }
 }
