@@ -192,11 +192,19 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     /** Returns whether there were any. */
-    public boolean cancelOpen(List<GraphStatus> rounds, String reason) {
+    private boolean cancelOpen(List<GraphStatus> rounds, String reason) {
         List<GraphStatus> open =
                 rounds.stream().filter(round -> !round.state().isFinal()).toList();
         open.forEach(round -> Results.await(session.attach(round.id()).cancel(reason)));
         return !open.isEmpty();
+    }
+
+    /** Like {@link #cancelOpen}, but the stream keeps running if the cluster would refuse this session's pool or priority. */
+    public boolean cancelForRestart(List<GraphStatus> rounds) {
+        if (!isInTask && rounds.stream().anyMatch(round -> !round.state().isFinal())) {
+            Results.await(session.submit(Task.literal(stream)).status());
+        }
+        return cancelOpen(rounds, "the stream is started again");
     }
 
     /** Returns false if somebody else has taken the number. */

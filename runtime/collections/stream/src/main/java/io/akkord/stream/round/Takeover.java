@@ -81,7 +81,7 @@ public final class Takeover {
         }
         series.requireNoGap(
                 rounds, stored.isPresent() && !from.checkpoint().receipt().isOver());
-        if (series.cancelOpen(rounds, "the stream is started again")) {
+        if (series.cancelForRestart(rounds)) {
             return false;
         }
         long number = series.next(rounds);

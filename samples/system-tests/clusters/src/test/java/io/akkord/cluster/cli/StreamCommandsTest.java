@@ -1,10 +1,13 @@
 package io.akkord.cluster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -48,9 +51,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -233,6 +238,25 @@ public class StreamCommandsTest {
         done("ada", "delete", "owned");
         assertThat(stateOf("owned")).isEmpty();
         assertThat(stream("ada", "pause", "owned").code()).isEqualTo(ExitCode.NOT_FOUND);
+    }
+
+    @Test
+    void anUnknownPoolLeavesARunningStreamAloneAndAnOperatorCanReassignIt() throws Exception {
+        Path files = directory.resolve("files").toRealPath();
+        Session session =
+                clients.computeIfAbsent("ada", StreamCommandsTest::connect).session();
+        try (Inbox inbox = Inbox.open(files.resolve("shared"))) {
+            Consumer<Session> start = by -> Clicks.of(by, inbox.source())
+                    .start("shared", ParquetFiles.in(files.resolve("copy").toString(), Click.class));
+            start.accept(session);
+            assertThatThrownBy(() -> start.accept(session.withPool("reprots"))).hasMessageContaining("no pool reprots");
+        }
+
+        done("olga", "reassign", "shared", "--priority=7");
+        assertThat(StandingGraphs.rounds(session, "shared"))
+                .map(round -> Sharing.of(round).priority())
+                .contains(Optional.of(7));
+        done("ada", "delete", "shared");
     }
 
     @Test

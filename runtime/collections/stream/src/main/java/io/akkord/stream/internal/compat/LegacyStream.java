@@ -73,7 +73,7 @@ public record LegacyStream(Series series, List<GraphStatus> rounds) {
                 rounds, known.filter(progress -> progress.batches() > 0).isPresent());
         Job job = pipeline.compile(false);
         requireStateFits(job, program.rules().lanes());
-        if (series.cancelOpen(rounds, "the stream is started again")) {
+        if (series.cancelForRestart(rounds)) {
             return false;
         }
         Progress from = known.orElseGet(() -> Progress.origin(
