@@ -2,6 +2,8 @@ package io.akkord.spring;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.Setting;
 import io.akkord.cluster.settings.SettingTable;
@@ -73,7 +75,7 @@ final class SpringSettings {
             binder.bind(key, Bindable.mapOf(String.class, String.class)).ifBound(found);
         } else if (key.equals("akkord.pools")) {
             binder.bind(key, Bindable.mapOf(String.class, Object.class))
-                    .map(SpringSettings::withUserLists)
+                    .map(SpringSettings::pools)
                     .ifBound(found);
         } else if (setting instanceof Setting.Choice) {
             // YAML reads on and off as truth values.
@@ -85,17 +87,20 @@ final class SpringSettings {
         }
     }
 
-    /** Spring binds a nested list as a map from its indexes. */
-    private static Map<Object, Object> withUserLists(Map<?, ?> pools) {
-        Map<Object, Object> all = new HashMap<>(pools);
-        pools.forEach((name, pool) -> {
-            if (pool instanceof Map<?, ?> keys && keys.get("users") instanceof Map<?, ?> users) {
-                Map<Object, Object> listed = new HashMap<>(keys);
-                listed.put("users", List.copyOf(users.values()));
-                all.put(name, listed);
-            }
-        });
-        return all;
+    /** A pool's name may have dots, so it must not be read as a path. */
+    private static ConfigValue pools(Map<String, Object> bound) {
+        Map<String, Object> all = new HashMap<>(bound);
+        all.replaceAll((name, pool) -> pool instanceof Map<?, ?> keys ? pool(keys) : pool);
+        return ConfigValueFactory.fromMap(all, ORIGIN);
+    }
+
+    /** Within a map, Spring leaves keys as they were spelt, and binds a list as a map from its indexes. */
+    private static Map<String, Object> pool(Map<?, ?> keys) {
+        Map<String, Object> pool = new HashMap<>();
+        keys.forEach((key, value) -> pool.put(
+                key.toString().replaceAll("(?i)^reserved_?slots$", "reserved-slots"),
+                key.equals("users") && value instanceof Map<?, ?> users ? List.copyOf(users.values()) : value));
+        return pool;
     }
 
     /** Those of dispatchers, and misspelt ones, which the start refuses. Variables such as {@code AKKORD_LOG} are neither. */

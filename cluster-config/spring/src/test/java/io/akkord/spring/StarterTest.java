@@ -83,6 +83,8 @@ class StarterTest {
                 directory.toString(),
                 "akkord.pools.live.reserved-slots",
                 0,
+                "akkord.pools[olga.k@corp].reservedSlots",
+                0,
                 "akkord.pools.closed.users[0]",
                 "ada",
                 "akkord.session.pool",
@@ -93,6 +95,7 @@ class StarterTest {
             assertThat(Sharing.of(
                             Results.await(session.withPriority(3).submit(work).status())))
                     .isEqualTo(Sharing.NONE.withPool("live").withPriority(3));
+            assertThat(session.withPool("olga.k@corp").compute(work)).isEqualTo(4);
             assertThatThrownBy(() -> session.withPool("closed").compute(work)).hasMessageContaining("may not use");
         }
     }
