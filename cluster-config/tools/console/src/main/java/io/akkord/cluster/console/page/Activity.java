@@ -16,6 +16,7 @@ import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.TaskNames;
+import java.util.List;
 
 /** Answers about the present, which only a running cluster knows. */
 record Activity(GraphSource source) {
@@ -27,7 +28,7 @@ record Activity(GraphSource source) {
     }
 
     Json pools() {
-        AdminReply.Pools known = admin().requests().pools();
+        AdminReply.Pools known = knownPools();
         return Json.object()
                 .put("pools", PoolsCommand.json(known.pools()))
                 .put("stepMillis", PoolHistory.STEP_MILLIS)
@@ -39,6 +40,14 @@ record Activity(GraphSource source) {
                                         .put("firstMillis", series.firstMillis())
                                         .put("slots", series.slots()))
                                 .toList());
+    }
+
+    private AdminReply.Pools knownPools() {
+        try {
+            return admin().requests().pools();
+        } catch (ClusterVersionException hasNoPools) {
+            return new AdminReply.Pools(List.of(), List.of());
+        }
     }
 
     Json running() {
