@@ -226,6 +226,7 @@ abstract class ActionCommandChecks {
         assertThat(run("ada", "reassign moved --weight 0").code()).isEqualTo(2);
         assertThat(ok("status moved")).containsPattern("pool +urgent\\s+priority +-5\\s+weight +4");
         assertThat(cluster.audited("ada", "reassign", "moved").has("refused")).isFalse();
+        until("pools", "urgent");
         assertThat(run("vera", "pools").code()).isZero();
         ok("cancel moved");
     }

@@ -53,7 +53,9 @@ class SoakTest {
         }
         Soak crowded = new Soak(FaultSet.CROWDED);
         for (long seed = 1; !happened.contains(GraphEvent.EffectsRecalled.class) && seed <= MOST_SEEDS; seed++) {
-            crowded.run(seed).events().forEach(event -> happened.add(event.getClass()));
+            Soak.Schedule run = crowded.run(seed);
+            assertThat(run.violation()).as(crowded.commandFor(seed)).isEmpty();
+            run.events().forEach(event -> happened.add(event.getClass()));
         }
         assertThat(blamed).as("bodies that ran when their worker was lost").isPositive();
         assertThat(copied).as("copies of stragglers").isPositive();

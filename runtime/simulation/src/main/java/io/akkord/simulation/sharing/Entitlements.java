@@ -15,6 +15,8 @@ final class Entitlements {
     /** By owner, when free slots were last kept from it for a good reason. */
     private final Map<String, Long> heldBack = new HashMap<>();
 
+    private long largeTaskWaited = Long.MIN_VALUE;
+
     Entitlements(SharingScenario scenario, Ledger ledger) {
         this.scenario = scenario;
         this.ledger = ledger;
@@ -33,7 +35,7 @@ final class Entitlements {
                 bodies.merge(ledger.ownerOf(row), 1, Integer::sum);
             }
         }
-        boolean reservesForLarge = ledger.open().stream().anyMatch(GraphLedger::awaitsLargeTask);
+        largeTaskWaited = ledger.open().stream().anyMatch(GraphLedger::awaitsLargeTask) ? now : largeTaskWaited;
         for (Map.Entry<String, Integer> use : used.entrySet()) {
             int quota = scenario.quotas.getOrDefault(use.getKey(), Integer.MAX_VALUE);
             Checks.require(
@@ -41,7 +43,7 @@ final class Entitlements {
                     !isUndisturbed || use.getValue() <= quota || bodies.getOrDefault(use.getKey(), 0) == 1,
                     () -> use.getKey() + " uses " + use.getValue() + " slots, and the quota is " + quota);
             int reserved = reservedFrom(use.getKey(), used);
-            if (reservesForLarge || use.getValue() >= quota || (reserved > 0 && free <= reserved)) {
+            if (use.getValue() >= quota || (reserved > 0 && free <= reserved)) {
                 heldBack.put(use.getKey(), now);
             }
         }
@@ -52,6 +54,11 @@ final class Entitlements {
                 .filter(pool -> !pool.getKey().equals(owner))
                 .mapToInt(pool -> Math.max(0, pool.getValue().reservedSlots() - used.getOrDefault(pool.getKey(), 0)))
                 .sum();
+    }
+
+    /** A reservation for a large task excuses idle slots, but no starvation. */
+    boolean mayHaveReserved(long since) {
+        return largeTaskWaited >= since;
     }
 
     boolean wasHeldBack(GraphLedger graph, long since) {

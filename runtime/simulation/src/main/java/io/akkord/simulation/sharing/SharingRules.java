@@ -37,7 +37,7 @@ final class SharingRules {
     /** Must be called many times a second. */
     void check(long now) {
         entitlements.look(now, excusedUntil == 0);
-        if (now - MOST_IDLE > excusedUntil) {
+        if (now - MOST_IDLE > excusedUntil && !entitlements.mayHaveReserved(now - MOST_IDLE)) {
             ledger.open().stream()
                     .filter(graph -> graph.job.followsLoad() && !entitlements.wasHeldBack(graph, now - MOST_IDLE))
                     .forEach(graph -> checkIdleSlots(graph, now - MOST_IDLE));

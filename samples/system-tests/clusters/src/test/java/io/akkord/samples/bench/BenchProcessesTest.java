@@ -83,7 +83,7 @@ class BenchProcessesTest {
                 "--runs-in=" + folder);
 
         assertThat(code).isEqualTo(ExitCode.OK);
-        assertThat(terminal.data()).singleElement().asString().containsPattern("\"busyPercent\":[5-9]\\d");
+        assertThat(terminal.data()).singleElement().asString().containsPattern("\"busyPercent\":([5-9]\\d|100)");
     }
 
     @Test
@@ -95,12 +95,11 @@ class BenchProcessesTest {
         JsonNode figures = new ObjectMapper().readTree(terminal.data().get(0));
         assertThat(figures.required("responseRatioToIdeal").asDouble()).isPositive();
         assertThat(figures.required("shortestJobRatioToIdeal").asDouble()).isPositive();
-        assertThat(figures.required("urgentOvertakenBy").asInt()).isBetween(0, 88);
-        assertThat(figures.required("smallOwnerShare").asDouble(-1)).isBetween(0.0, 1.0);
+        assertThat(figures.required("urgentOvertakenBy").asInt()).isBetween(0, 8);
+        assertThat(figures.required("smallOwnerShare").asDouble()).isBetween(0.35, 0.65);
         assertThat(figures.required("loneOwnerShare").asDouble()).isPositive().isLessThanOrEqualTo(1);
-        assertThat(figures.required("triesOnBrokenWorker").asInt())
-                .isPositive()
-                .isGreaterThanOrEqualTo(3 * figures.required("failedTasks").asInt());
+        assertThat(figures.required("triesOnBrokenWorker").asInt()).isPositive();
+        assertThat(figures.required("failedTasks").asInt()).isZero();
     }
 
     @Test
