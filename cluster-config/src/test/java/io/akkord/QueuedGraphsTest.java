@@ -3,7 +3,9 @@ package io.akkord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Saga;
@@ -38,6 +40,10 @@ class QueuedGraphsTest {
             .withResource("gpu", 1)
             .withExpectedRun(Duration.ofSeconds(1))
             .asEffect();
+
+    /** Long enough for one request that met a stopping supervisor to be repeated. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private static final Queue<Integer> RAN = new ConcurrentLinkedQueue<>();
     private static final Semaphore ARRIVALS = new Semaphore(0);
     private static volatile CountDownLatch gate;
@@ -104,18 +110,35 @@ class QueuedGraphsTest {
         List<GraphHandle<Integer>> queue = IntStream.range(0, 80)
                 .mapToObj(number -> session.submit("job-" + number, job(number)))
                 .toList();
+        CompletableFuture<Integer> awaited = queue.get(77).result().toCompletableFuture();
+        CompletableFuture<Integer> cancelled = queue.get(78).result().toCompletableFuture();
         Statuses.awaitMessage(queue.get(0), "the most slots are used by graph holder");
         for (GraphHandle<Integer> graph : queue.subList(75, 80)) {
             assertThat(until(graph, status -> status.workers() == 0).message().orElseThrow())
                     .contains("waits for a slot and 1 of gpu in pool", "behind graph job-");
         }
 
+        CompletableFuture<Integer> repeated = queue.get(77).result().toCompletableFuture();
+        assertThat(Results.await(queue.get(77).status()).workers())
+                .as("a repeated request starts no supervisor")
+                .isZero();
+        assertThat(queue.get(77).result("misspelt"))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withCauseInstanceOf(GraphNotFoundException.class);
         Results.await(queue.get(78).cancel("not needed"));
+        assertThat(cancelled)
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withCauseInstanceOf(GraphCancelledException.class);
         Results.await(queue.get(79).reassign(Sharing.NONE.withPriority(100), "ada"));
         Statuses.awaitMessage(queue.get(0), "behind graph job-79");
         gate.countDown();
 
         queue.forEach(graph -> until(graph, status -> status.state().isFinal()));
+        assertThat(awaited.thenCombine(repeated, Integer::sum))
+                .succeedsWithin(PATIENCE)
+                .isEqualTo(2 * 77);
         assertThat(RAN).startsWith(79, 0, 1).doesNotContain(78).hasSize(79).doesNotHaveDuplicates();
     }
 

@@ -20,7 +20,9 @@ import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.supervisor.requests.HeldRequests;
 import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.clock.AwakeClock;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
@@ -31,11 +33,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands before the supervisor of a graph, so that listings, searches and pruning start no supervisor. It answers
  * questions for the status and the summary of a graph that rests, and has the {@link GraphPruner} delete one that has
- * ended. With any other command, and with anything unusual about the history, the supervisor begins.
+ * ended. With any other command, and with anything unusual about the history, the supervisor begins. It also holds
+ * the requests of the clients that wait for a queued graph.
  *
  * <p>The answers come from the entry in the index. If a crash has lost the entry, a short history is read once, and the
  * entry is stored again. A long history is left to the supervisor, which reads it from a snapshot.
@@ -71,6 +75,7 @@ public final class RestingSupervisor {
     private final Start supervisor;
     private final GraphId id;
     private final Node node;
+    private final @Nullable HeldRequests waiting;
 
     private RestingSupervisor(
             ActorContext<GraphCommand> context,
@@ -86,6 +91,7 @@ public final class RestingSupervisor {
         this.supervisor = supervisor;
         this.id = id;
         this.node = node;
+        this.waiting = RequestHandover.get(system).take(id);
     }
 
     /**
@@ -126,6 +132,9 @@ public final class RestingSupervisor {
     }
 
     private Behavior<GraphCommand> start(boolean isNew) {
+        if (waiting != null) {
+            waiting.all().forEach(held::stash);
+        }
         return held.unstashAll(supervisor.behavior(isNew));
     }
 
@@ -151,6 +160,7 @@ public final class RestingSupervisor {
     private boolean isQuestion(GraphCommand command) {
         return command instanceof GraphCommand.DescribeGraph
                 || command instanceof GraphCommand.GetListing
+                || (waiting != null && waiting.covers(command))
                 || (command instanceof GraphCommand.GetStatus get
                         && !ActorRecipient.refOf(get.replyTo()).equals(system.ignoreRef()));
     }
@@ -161,6 +171,10 @@ public final class RestingSupervisor {
     }
 
     private void answer(GraphCommand question, RestingGraph graph) {
+        if (waiting != null && question instanceof GraphCommand.GetResult get) {
+            waiting.add(get, AwakeClock.nanoTime());
+            return;
+        }
         GraphSummary summary = graph.summary(Addresses.of(system), node.pause().get());
         if (question instanceof GraphCommand.DescribeGraph describe) {
             new LiveJournal(system, node.settings().storage().backend())
@@ -249,11 +263,13 @@ public final class RestingSupervisor {
 
     /** Answers the questions that were held back, unless something else was asked for too. */
     private Behavior<GraphCommand> resume(Optional<RestingGraph> known) {
-        if (held.anyMatch(each -> known.isEmpty() || !isQuestion(each))) {
+        boolean mayHaveResults =
+                waiting != null && known.filter(RestingGraph::isQueued).isEmpty();
+        if (mayHaveResults || held.anyMatch(each -> known.isEmpty() || !isQuestion(each))) {
             return start(false);
         }
         known.ifPresent(graph -> takeHeld().forEach(question -> answer(question, graph)));
-        context.setReceiveTimeout(LINGER, stop);
+        context.setReceiveTimeout(waiting == null ? LINGER : HeldRequests.LIFETIME, stop);
         return idle(known);
     }
 }

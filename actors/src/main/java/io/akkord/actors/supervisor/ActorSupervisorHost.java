@@ -9,6 +9,7 @@ import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.admin.PoolReports;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.entity.CheckpointOperations;
+import io.akkord.actors.index.RequestHandover;
 import io.akkord.actors.membership.ActorTimers;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
@@ -112,6 +113,8 @@ final class ActorSupervisorHost implements SupervisorHost {
     }
 
     void stop() {
+        supervisor.requestsToHold().ifPresent(requests -> RequestHandover.get(context.getSystem())
+                .leave(id, requests));
         supervisor.stop();
         workers.stop();
         meter.stop();
@@ -155,6 +158,11 @@ final class ActorSupervisorHost implements SupervisorHost {
     @Override
     public Map<String, Integer> queuedGraphs() {
         return PoolReports.get(context.getSystem()).queuedGraphs();
+    }
+
+    @Override
+    public boolean holdsRequests() {
+        return !id.isTransient();
     }
 
     @Override

@@ -93,7 +93,7 @@ final class GraphWaker {
     private void lookedUp(List<String> graphs, List<RestingGraph> entries) {
         graphs.forEach(this::cancelAlarm);
         wakeUps.lookedUp(entries.stream()
-                .filter(entry -> !entry.status().state().isFinal() && !mayBeAhead(entry) && entry.wakeMillis() >= 0)
+                .filter(entry -> !entry.status().state().isFinal() && !mayBeAhead(entry) && !entry.isQueued())
                 .collect(Collectors.toMap(entry -> entry.status().id().value(), RestingGraph::wakeMillis)));
         graphs.forEach(this::setAlarm);
         wakeUps.takeQueued().forEach(this::wake);

@@ -33,6 +33,11 @@ public record RestingGraph(
         return state.isEnded() || state.passivation().isPresent() ? Optional.of(asItIs(id, state)) : Optional.empty();
     }
 
+    /** Whether the graph was passivated while it waited for a slot. */
+    public boolean isQueued() {
+        return wakeMillis < Passivation.QUEUED;
+    }
+
     /** The same for any graph that has no supervisor. */
     public static RestingGraph asItIs(GraphId id, GraphView state) {
         Optional<GraphEvent.GraphPassivated> passivation = state.passivation().filter(any -> !state.isEnded());

@@ -50,6 +50,11 @@ public interface SupervisorHost {
         return AdmissionPolicy.OPEN;
     }
 
+    /** Whether the host passes the requests that a queued graph leaves behind to its next supervisor. */
+    default boolean holdsRequests() {
+        return false;
+    }
+
     /** Returns how many graphs of the whole cluster were waiting for a slot a moment ago, by pool. */
     default Map<String, Integer> queuedGraphs() {
         return Map.of();

@@ -18,6 +18,7 @@ import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.core.supervisor.requests.CatalogueEntry;
 import io.akkord.core.supervisor.requests.ClientRequests;
 import io.akkord.core.supervisor.requests.HeldReplies;
+import io.akkord.core.supervisor.requests.HeldRequests;
 import io.akkord.core.supervisor.requests.OperatorReports;
 import io.akkord.core.supervisor.requests.ResultReplies;
 import io.akkord.core.supervisor.requests.StaleResultCleanup;
@@ -146,6 +147,11 @@ public final class Supervisor {
             entry.requestWakeUp();
         }
         gate.stop();
+    }
+
+    /** Returns the requests that this supervisor leaves behind if it has passivated its graph in the queue. */
+    public Optional<HeldRequests> requestsToHold() {
+        return dormancy.hasPassivated() && scheduler.passivation().isQueued() ? requests.toHold() : Optional.empty();
     }
 
     /** Returns the decision that must be committed before this command may see the state. */
@@ -319,7 +325,9 @@ public final class Supervisor {
         entry.beforeDecision();
         if (entry.claims().mayRest()
                 && entry.isEntered()
-                && !requests.isAwaitedWithin(quiet)
+                && (!requests.isAwaitedWithin(quiet)
+                        || (requests.canWaitWithoutSupervisor()
+                                && entry.claims().hasWaitedFor(quiet)))
                 && external.isQuietFor(Duration.ZERO)) {
             scheduler.passivation().proposeInQueue(scheduler.slots());
         }

@@ -7,6 +7,7 @@ import io.akkord.core.supervisor.calls.WorkflowResets;
 import io.akkord.core.supervisor.host.GraphContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Takes the requests of clients, and knows when the last one came. */
 public final class ClientRequests {
@@ -133,6 +134,18 @@ public final class ClientRequests {
     /** Whether a client watches the graph or waits for it, and has asked within this time. */
     public boolean isAwaitedWithin(Duration time) {
         return (clients.hasWatchers() || clients.hasWaiting()) && !isUnusedFor(time);
+    }
+
+    /** Whether the clients would miss nothing if the graph were passivated in the queue. */
+    public boolean canWaitWithoutSupervisor() {
+        return graph.host().holdsRequests() && !clients.hasWatchers();
+    }
+
+    /** Returns the requests of the clients that still wait for results. */
+    public Optional<HeldRequests> toHold() {
+        return isAwaitedWithin(graph.host().settings().retention().untilPassivation())
+                ? Optional.of(clients.held(graph.nanos()))
+                : Optional.empty();
     }
 
     public long nanosSinceQuestion() {

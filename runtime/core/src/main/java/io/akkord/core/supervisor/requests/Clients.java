@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Clients {
 
     /** A client that has not repeated its question for this long is gone. */
-    private static final long GONE_NANOS = 25_000_000_000L;
+    private static final long GONE_NANOS = HeldRequests.LIFETIME.toNanos();
 
     private final Map<Recipient<ClientReply>, Long> watchers = new LinkedHashMap<>();
     private final Map<String, Map<Recipient<ClientReply>, Long>> waiting = new LinkedHashMap<>();
@@ -68,5 +68,9 @@ final class Clients {
 
     boolean hasWaiting() {
         return !waiting.isEmpty();
+    }
+
+    HeldRequests held(long nowNanos) {
+        return new HeldRequests(waiting, nowNanos);
     }
 }

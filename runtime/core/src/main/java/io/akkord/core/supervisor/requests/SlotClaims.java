@@ -22,6 +22,7 @@ import io.akkord.core.supervisor.dispatch.GrantedSlots;
 import io.akkord.core.supervisor.host.GraphContext;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.Summaries;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -220,6 +221,10 @@ public final class SlotClaims {
     public boolean mayRest() {
         return answer.farBack()
                 && graph.nanos() - servedNanos >= (state.counts().recorded() > 0 ? BEGUN_NANOS : SECOND / 2);
+    }
+
+    public boolean hasWaitedFor(Duration time) {
+        return graph.nanos() - servedNanos >= time.toNanos();
     }
 
     /** Returns the request to keep the place of a graph that this supervisor has passivated in the queue. */
