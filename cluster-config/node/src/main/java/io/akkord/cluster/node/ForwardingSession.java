@@ -1,6 +1,7 @@
 package io.akkord.cluster.node;
 
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 
@@ -17,5 +18,10 @@ public interface ForwardingSession extends Session, RuntimeSession {
     @Override
     default boolean supports(ClusterFeature feature) {
         return RuntimeSession.of(inner()).supports(feature);
+    }
+
+    @Override
+    default Sharing sharing() {
+        return RuntimeSession.of(inner()).sharing();
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.api.internal;
 
 import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +38,11 @@ public interface RuntimeSession {
      */
     default boolean hasReplayableCollections() {
         return false;
+    }
+
+    /** Returns the pool, the priority and the weight that were chosen for the session. */
+    default Sharing sharing() {
+        return Sharing.NONE;
     }
 
     /** Waits for a limited time by the session's clock, and returns whether the stage is done. */

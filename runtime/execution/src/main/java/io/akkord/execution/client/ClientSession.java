@@ -58,6 +58,11 @@ public abstract class ClientSession implements Session, RuntimeSession {
         sharing.configure(values);
     }
 
+    @Override
+    public final Sharing sharing() {
+        return sharing.chosen();
+    }
+
     /** Returns the encoder for a new graph that uses at most this cluster version. */
     protected abstract ValueEncoder graphEncoder(int atMost);
 

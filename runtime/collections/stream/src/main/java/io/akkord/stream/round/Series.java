@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -201,10 +202,17 @@ public record Series(Session session, String stream, boolean isInTask) {
 
     /** Like {@link #cancelOpen}, but the stream keeps running if the cluster would refuse this session's pool or priority. */
     public boolean cancelForRestart(List<GraphStatus> rounds) {
-        if (!isInTask && rounds.stream().anyMatch(round -> !round.state().isFinal())) {
-            Results.await(session.submit(Task.literal(stream)).status());
-        }
+        reassignOpen(() -> rounds);
         return cancelOpen(rounds, "the stream is started again");
+    }
+
+    private void reassignOpen(Supplier<List<GraphStatus>> rounds) {
+        Sharing chosen = RuntimeSession.of(session).sharing();
+        if (chosen.pool().isPresent() || chosen.priority().isPresent()) {
+            rounds.get().stream()
+                    .filter(round -> !round.state().isFinal())
+                    .forEach(round -> StandingGraphs.reassignRound(session.attach(round.id()), chosen, "its program"));
+        }
     }
 
     /** Returns false if somebody else has taken the number. */
@@ -247,6 +255,7 @@ public record Series(Session session, String stream, boolean isInTask) {
 
     /** Pauses the stream and submits a round, whatever the others have recorded. It returns the id of that round. */
     public GraphId replace(LongFunction<Graph> ofNumber) {
+        reassignOpen(this::rounds);
         long number;
         do {
             pause();
