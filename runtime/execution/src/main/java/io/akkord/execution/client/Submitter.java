@@ -132,7 +132,7 @@ final class Submitter {
                         return afterRandomPause(
                                 QUEUE_PAUSE_MILLIS,
                                 () -> upload.waitsForRoom().getAsBoolean()
-                                        ? sendFrom(before, tries, upload)
+                                        ? sendFrom(0, tries, upload)
                                         : CompletableFuture.failedFuture(ResultFetcher.exception(reply)));
                     }
                     return reply instanceof ClientReply.Accepted accepted
