@@ -133,7 +133,7 @@ public final class RestingSupervisor {
 
     private Behavior<GraphCommand> start(boolean isNew) {
         if (waiting != null) {
-            waiting.all().forEach(held::stash);
+            waiting.all(AwakeClock.nanoTime()).forEach(held::stash);
         }
         return held.unstashAll(supervisor.behavior(isNew));
     }

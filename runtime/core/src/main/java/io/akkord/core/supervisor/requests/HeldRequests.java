@@ -50,7 +50,8 @@ public final class HeldRequests {
     }
 
     /** Returns what the graph's next supervisor must receive. */
-    public List<GraphCommand> all() {
+    public List<GraphCommand> all(long nowNanos) {
+        prune(nowNanos);
         return List.copyOf(arrivals.keySet());
     }
 }
