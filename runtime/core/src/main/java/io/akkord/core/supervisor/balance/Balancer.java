@@ -19,6 +19,7 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -71,6 +72,8 @@ public final class Balancer {
     /** Each move is known until the attempt that follows it has ended. */
     private final Map<Integer, Move> moves = new HashMap<>();
 
+    private final BitSet justLeft = new BitSet();
+    private long yieldedNanos = Long.MIN_VALUE;
     private int nextRequest;
     private boolean isRecalling;
 
@@ -154,13 +157,14 @@ public final class Balancer {
     }
 
     /** Asks for the given tasks and for the stalled ones, so that they wait for their turn at the allocator. */
-    public void recall(TasksByWorker tasks, IntPredicate mayBeRecalled, long nowNanos) {
+    public void recall(TasksByWorker tasks, IntPredicate mayBeRecalled, long toleratedNanos, long nowNanos) {
         stalled.advance(nowNanos);
         Map<Integer, Integer> inVain = new HashMap<>();
-        stalled.takeDue(mayBeRecalled).forEach(stall -> {
-            tasks.add(stall.source().worker, stall.task());
-            inVain.put(stall.task(), stall.movesInVain() + 1);
-        });
+        stalled.takeDue(stall -> nowNanos - stall.dueNanos() >= toleratedNanos && mayBeRecalled.test(stall.task()))
+                .forEach(stall -> {
+                    tasks.add(stall.source().worker, stall.task());
+                    inVain.put(stall.task(), stall.movesInVain() + 1);
+                });
         recalledInVain = inVain.isEmpty() ? recalledInVain : inVain;
         tasks.drain(
                 recorder::isAdopted,
@@ -170,6 +174,7 @@ public final class Balancer {
     /** Ends a decision by answering the offers and publishing the graph's load. */
     public void advance(long nowNanos, boolean wantsMoves, boolean recalls) {
         isRecalling = recalls;
+        justLeft.clear();
         boolean mayMove = wantsMoves && recorder.supports(ClusterFeature.LOAD_REPORTS);
         stalled.advance(nowNanos);
         expire(nowNanos);
@@ -282,6 +287,8 @@ public final class Balancer {
             recorder.record(new GraphEvent.EffectsRecalled(effects));
         }
         neighbours.left(source.worker, nowNanos);
+        justLeft.set(source.worker);
+        yieldedNanos = nowNanos;
         for (int task : tasks) {
             Stall asked = request == null ? null : request.tasks().get(task);
             int target = request != null && asked != null ? request.target() : ANYWHERE;
@@ -299,6 +306,15 @@ public final class Balancer {
                         .ifPresent(partition -> graph.get().rebind(partition, target));
             }
         }
+    }
+
+    /** Whether a worker has given tasks back in this decision, which frees none of its slots. */
+    public boolean hasJustLeft(int worker) {
+        return justLeft.get(worker);
+    }
+
+    public boolean hasYieldedSince(long nanos) {
+        return yieldedNanos > nanos;
     }
 
     /** Returns the worker on which a slot was kept for a task, or {@link #ANYWHERE}. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** The attempts that workers have reported as stalled. Each may move once it has waited as long as the move would take. */
 final class StalledTasks {
@@ -87,10 +87,10 @@ final class StalledTasks {
                         .anyMatch(requirement -> !requirement.footprint().step());
     }
 
-    List<Stall> takeDue(IntPredicate task) {
+    List<Stall> takeDue(Predicate<Stall> wanted) {
         List<Stall> taken = due.values().stream()
                 .flatMap(stalls -> stalls.values().stream())
-                .filter(stall -> task.test(stall.task()))
+                .filter(wanted)
                 .toList();
         taken.forEach(this::remove);
         return taken;

@@ -130,9 +130,7 @@ public final class Dispatcher {
         remaining.tell(plan.ranks);
         if (slots.areNeeded()) {
             balancer.recall(
-                    plan.held.takeOverdue(nowNanos),
-                    task -> !slots.keepsStalledTasks() && attempts.mayBeRecalled(task),
-                    nowNanos);
+                    plan.held.takeOverdue(nowNanos), attempts::mayBeRecalled, slots.toleratedStallNanos(), nowNanos);
         } else if (rule().followsLoad()) {
             stealing.ask(plan.candidates);
         }
@@ -177,7 +175,9 @@ public final class Dispatcher {
     public void balance(long nowNanos, boolean isDispatching) {
         if (policy != null && !state.isEnded()) {
             balancer.advance(
-                    nowNanos, isDispatching && rule().followsLoad() && !slots.keepsStalledTasks(), slots.areNeeded());
+                    nowNanos,
+                    isDispatching && rule().followsLoad() && slots.toleratedStallNanos() == 0,
+                    slots.areNeeded());
         }
     }
 

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
 /** The grants that a graph may spend in one decision, and what it tells the allocator afterward. */
 public final class GrantedSlots {
 
+    /** Beside a longer task, the time of a commit does not matter. */
+    private static final long LONGEST_PREFETCHED_MICROS = 5_000_000;
+
+    /** A graph whose tasks were recalled queues no others for this long, or a trickle of rivals would recall them again and again. */
+    private static final long CALM_NANOS = 1_000_000_000L;
+
     /** The grants for one footprint on one worker. Each begins with a ready task, and short tasks may fill the rest. */
     private static final class Budget {
         final ArrayDeque<SlotGrant> unopened = new ArrayDeque<>();
@@ -42,8 +48,8 @@ public final class GrantedSlots {
     private List<SlotGrant> grants = List.of();
     private List<Want> wants = List.of();
     private List<Holding> renewable = List.of();
-    private boolean isRenewing;
-    private boolean prefetches;
+    private long prefetchedNanos;
+    private boolean hasManyTasks;
     private boolean isDispatching;
     private long stepGrants;
     private boolean holdsSteps;
@@ -67,7 +73,7 @@ public final class GrantedSlots {
         sizes = estimates;
         wants = List.of();
         isDispatching = false;
-        isRenewing = false;
+        prefetchedNanos = 0;
         renewable = List.of();
         holdsSteps = false;
         stepGrants = given.isEmpty()
@@ -82,29 +88,40 @@ public final class GrantedSlots {
 
     /**
      * Lets this decision refill what has become free of the holdings. While many tasks remain, it also queues one behind each slot of a
-     * worker that the graph has to itself, so that no slot waits for a commit.
+     * worker that the graph has to itself, so that no slot waits for a commit. Such tasks must be short, and free to be recalled.
      */
     public void renew(SlotUsage claimed) {
         renewable = claimed.holdings();
-        isRenewing = true;
+
         long held = 0;
         for (Holding holding : renewable) {
             held += holding.slots() / Want.WHOLE;
         }
-        prefetches = claimed.wants().size() == 1 && claimed.wants().get(0).tasks() > 2 * held;
+        if (claimed.wants().size() == 1
+                && plan != null
+                && !plan.ledger.hasLimits()
+                && state.calls().isEmpty()) {
+            Want next = claimed.wants().get(0);
+            prefetchedNanos = next.micros() <= LONGEST_PREFETCHED_MICROS ? 1_000 * next.micros() : 0;
+            hasManyTasks = next.tasks() > 2 * held;
+        }
     }
 
-    /** Whether stalled tasks stay on their workers, because the graph may keep those and has other tasks for any free slot. */
-    boolean keepsStalledTasks() {
-        return isRenewing && !wants.isEmpty();
+    /** Returns how long a stalled task stays on its worker, because it may have been queued there on purpose. */
+    long toleratedStallNanos() {
+        return wants.isEmpty() ? 0 : prefetchedNanos * 3 / 2;
     }
 
-    private Stream<SlotGrant> renewals(Holding held) {
+    private Stream<SlotGrant> renewals(Holding held, long nowNanos) {
         int candidate = waiting().candidate(held.worker());
-        if (candidate < 0 || plan().ledger.hasResources()) {
+        if (candidate < 0
+                || plan().ledger.hasResources()
+                || plan().balancer.hasJustLeft(plan().candidates.worker(candidate))) {
             return Stream.empty();
         }
         int slots = held.slots() / Want.WHOLE;
+        boolean prefetches =
+                prefetchedNanos > 0 && hasManyTasks && !plan().balancer.hasYieldedSince(nowNanos - CALM_NANOS);
         int queued = prefetches && slots == plan().candidates.slots(candidate) ? slots : 0;
         int freed = slots + queued - plan().candidates.ready(candidate);
         return Stream.generate(() -> new SlotGrant(0, held.worker(), SlotShape.PLAIN))
@@ -131,7 +148,7 @@ public final class GrantedSlots {
         List<SlotGrant> unused = new ArrayList<>();
         waiting().movePartitions(grants, nowNanos);
         if (!renewable.isEmpty()) {
-            grants = Stream.concat(grants.stream(), renewable.stream().flatMap(this::renewals))
+            grants = Stream.concat(grants.stream(), renewable.stream().flatMap(held -> renewals(held, nowNanos)))
                     .toList();
             renewable = List.of();
         }

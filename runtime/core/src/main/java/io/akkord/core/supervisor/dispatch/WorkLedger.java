@@ -33,6 +33,7 @@ final class WorkLedger {
     private int knownOperations;
     private int knownOptions;
     private boolean hasResources;
+    private boolean hasLimits;
     private int[] steps = {};
     private byte[] counted = {};
     private int[] ready = {};
@@ -49,6 +50,7 @@ final class WorkLedger {
     void grow() {
         for (; knownOptions < state.graph().optionsCount(); knownOptions++) {
             hasResources |= !state.graph().optionsAt(knownOptions).resources().isEmpty();
+            hasLimits |= !state.graph().optionsAt(knownOptions).limits().isEmpty();
         }
         for (; knownOperations < state.graph().operationCount(); knownOperations++) {
             stepOperations.set(
@@ -108,6 +110,10 @@ final class WorkLedger {
             withResources.put(
                     worker, withResources.getOrDefault(worker, Load.NONE).plus(footprint, change));
         }
+    }
+
+    boolean hasLimits() {
+        return hasLimits;
     }
 
     /** Whether any task of the graph needs resources. */
