@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
 import io.akkord.TestSession;
+import io.akkord.api.Disturbance;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
@@ -141,6 +142,19 @@ class CollectionsInWorkflowsTest {
                         .filter(job -> Job.ALWAYS_SWEPT.contains(job) || Integer.getInteger("sweep.runs") != null)
                         .map(CollectionsInWorkflowsTest::sweepOf)
                         .toArray(Sweep<?>[]::new));
+    }
+
+    @Test
+    void aBrokenReplayWaitsEvenIfClosingItsRowsRepeatsItsLastCall() {
+        Disturbance[] others =
+                EnumSet.complementOf(EnumSet.of(Disturbance.BROKEN_DEPLOY)).toArray(Disturbance[]::new);
+
+        assertThat(sweepOf(Job.STREAMED_TABLE)
+                        .without(others)
+                        .withMaxRuns(70)
+                        .run()
+                        .violations())
+                .isEmpty();
     }
 
     @ParameterizedTest

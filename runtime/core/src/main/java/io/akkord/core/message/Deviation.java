@@ -13,10 +13,16 @@ public enum Deviation {
     /** It repeats a call, but after more or fewer clock readings, random values or timers than before. */
     SHIFTS,
     /** It sets a timer of the length of a recorded one that another timer has taken. */
-    REPEATS_TIMER;
+    REPEATS_TIMER,
+    /** It throws because a class or a method is missing. */
+    LACKS_CODE;
 
     /** Whether the replay has left out the calls that it names. */
     public boolean skips() {
         return this != SHIFTS && this != REPEATS_TIMER;
+    }
+
+    public boolean isThrown() {
+        return this == THROWS || this == LACKS_CODE;
     }
 }

@@ -99,8 +99,9 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     /** Returns if the body has also come as far as an earlier try that waited. */
     public void requireMayThrow(Throwable thrown) {
+        Deviation how = thrown instanceof LinkageError ? Deviation.LACKS_CODE : Deviation.THROWS;
         caller.replay()
-                .ifPresent(replay -> replay.end("throws " + Failures.of(thrown).summary(), Deviation.THROWS));
+                .ifPresent(replay -> replay.end("throws " + Failures.of(thrown).summary(), how));
     }
 
     /** Asks the graph what it would say if the body departed from its earlier tries at this point. */

@@ -109,7 +109,7 @@ final class CheckedReplay implements OwnGraph {
     public void check(ToSupervisor.Diverged report, Deviation how) {
         tell(new ToSupervisor.Deviated(report, how), report.question());
         supervisor.divergenceOf(task).ifPresent(why -> {
-            throw end(how == Deviation.THROWS ? Reason.THROWS : Reason.DIVERGES, why);
+            throw end(how.isThrown() ? Reason.THROWS : Reason.DIVERGES, why);
         });
     }
 

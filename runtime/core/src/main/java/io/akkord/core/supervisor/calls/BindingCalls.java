@@ -34,6 +34,10 @@ record BindingCalls(GraphView state, CallEffects effects) {
         if (how == Deviation.COMPUTES || state.marks().isAbandoned(call) || !hasWaitedAt(call)) {
             return false;
         }
+        if (how == Deviation.LACKS_CODE) {
+            // It may have reached the last call only because that is in a finally block.
+            return true;
+        }
         if (!effects.isWait(call)) {
             return state.calls().lastBy(task) == call
                     && (how == Deviation.THROWS || (how == Deviation.ACTS && hasActed(task)));
