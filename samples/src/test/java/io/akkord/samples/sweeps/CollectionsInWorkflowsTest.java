@@ -146,14 +146,18 @@ class CollectionsInWorkflowsTest {
 
     @Test
     void aBrokenReplayWaitsEvenIfClosingItsRowsRepeatsItsLastCall() {
-        Disturbance[] others =
-                EnumSet.complementOf(EnumSet.of(Disturbance.BROKEN_DEPLOY)).toArray(Disturbance[]::new);
+        assertSurvives(Job.STREAMED_TABLE, Disturbance.BROKEN_DEPLOY);
+    }
 
-        assertThat(sweepOf(Job.STREAMED_TABLE)
-                        .without(others)
-                        .withMaxRuns(70)
-                        .run()
-                        .violations())
+    @Test
+    void aReplaySeesAStreamAsItWasBeforeTheWorkflowBeganToDeleteIt() {
+        assertSurvives(Job.FAILED_STREAM, Disturbance.DEPLOY);
+    }
+
+    private static void assertSurvives(Job job, Disturbance disturbance) {
+        Disturbance[] others = EnumSet.complementOf(EnumSet.of(disturbance)).toArray(Disturbance[]::new);
+
+        assertThat(sweepOf(job).without(others).withMaxRuns(90).run().violations())
                 .isEmpty();
     }
 

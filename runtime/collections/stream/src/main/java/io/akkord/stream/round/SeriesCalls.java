@@ -49,12 +49,18 @@ public record SeriesCalls(Series series) {
 
     /** Makes a change, which a replay repeats only if the task was interrupted before its next change or wait. */
     public <T> T change(String subject, Function<Series, T> change) {
+        // A replay must not make the earlier observations again, since it would see this change in them.
+        commit("before " + subject);
         T result = observe(subject, change);
+        commit(subject);
+        return result;
+    }
+
+    /** A recorded value reaches the journal with the next call. */
+    private void commit(String subject) {
         if (areRecorded()) {
-            // A recorded value reaches the journal with the next call.
             Session.current().compute(Task.literal(subject + " of stream " + series.stream()));
         }
-        return result;
     }
 
     /** Like {@link #change}, without a result. */
