@@ -1,7 +1,6 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.link.CborMessageCodec;
@@ -70,8 +69,7 @@ final class ActorWorkerAccess implements WorkerAccess {
 
     @Override
     public WorkerAccess.Connection connect(WorkerInfo worker) {
-        ActorRef<WorkerCommand> actor =
-                ActorRefResolver.get(context.getSystem()).resolveActorRef(worker.path());
+        ActorRef<WorkerCommand> actor = environment.workers().actorOf(worker, context.getSystem());
         return new WorkerAccess.Connection(
                 DirectConnections.get(context.getSystem()).to(actor, worker.transferHost(), worker.transferPort()),
                 actor.path().address().hasLocalScope());

@@ -134,6 +134,9 @@ public final class StandingGraphs {
 
     /** Returns the name of the stream that a graph belongs to, or empty for any other graph. */
     public static Optional<String> streamOf(String graph) {
+        if (!graph.startsWith(STREAM)) {
+            return Optional.empty();
+        }
         return Optional.of(ROUND.matcher(graph)).filter(Matcher::matches).map(round -> round.group(1));
     }
 

@@ -20,6 +20,9 @@ public final class StreamOwnership {
 
     /** The round that the key or the graph id of a request names. It is empty for all other keys and ids. */
     public static Optional<String> roundOfRequest(String keyOrId) {
+        if (!keyOrId.contains(".stream.")) {
+            return Optional.empty();
+        }
         return Optional.of(REQUEST.matcher(keyOrId)).filter(Matcher::matches).map(request -> request.group(1));
     }
 

@@ -17,7 +17,11 @@ final class DroppedRuns {
     }
 
     long total() {
-        return Arrays.stream(counts).sum();
+        long sum = 0;
+        for (long count : counts) {
+            sum += count;
+        }
+        return sum;
     }
 
     /** Returns a part of the schedule's status, which is empty if no run was dropped. */

@@ -212,6 +212,9 @@ public final class WaitTable {
 
     /** Returns the tasks of the run that an unread signal asks for. */
     public Optional<byte[]> requestedRun() {
+        if (signals.isEmpty()) {
+            return Optional.empty();
+        }
         return signals.values().stream()
                 .flatMap(List::stream)
                 .map(Value::run)

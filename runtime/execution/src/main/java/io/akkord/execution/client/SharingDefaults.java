@@ -65,6 +65,12 @@ final class SharingDefaults {
     }
 
     private SubmissionTerms terms(GraphOptions options, Sharing own, Optional<Sharing> inherited) {
+        if (own.equals(Sharing.NONE)
+                && inherited.isEmpty()
+                && options.pool().isEmpty()
+                && options.priority().isEmpty()) {
+            return new SubmissionTerms(options, Optional.empty());
+        }
         Sharing all = Sharing.of(options).orElse(own).orElse(inherited.orElse(Sharing.NONE));
         if ((all.pool().isPresent() || all.priority().isPresent())
                 && !gateway.runtime().await(gateway.version().supports(ClusterFeature.ALLOCATION))) {

@@ -93,6 +93,9 @@ final class Exclusions {
     }
 
     Optional<String> message() {
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
         List<Affected> registered = affected.stream()
                 .filter(each -> recorder.sessions().find(each.exclusion().workerId()) != null)
                 .toList();

@@ -159,6 +159,9 @@ public final class BodyCalls {
 
     /** The effects that hold up the answer to a body. */
     public IntStream blockingEffects() {
+        if (state.calls().isEmpty()) {
+            return IntStream.empty();
+        }
         return IntStream.concat(outcomes.blockingEffects(), sagas.blockingEffects());
     }
 

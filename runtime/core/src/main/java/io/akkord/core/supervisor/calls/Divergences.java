@@ -151,6 +151,9 @@ public final class Divergences {
     }
 
     private Optional<Map.Entry<Integer, Stop>> first() {
+        if (stopped.isEmpty()) {
+            return Optional.empty();
+        }
         return stopped.entrySet().stream()
                 .filter(each -> state.tasks().has(each.getKey(), TaskTable.QUEUED))
                 .findFirst();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Collects one {@link Decision}, and is all that changes the truth meanwhile. Every fact is applied as soon as it is
@@ -81,7 +82,7 @@ public final class Recorder {
         record(new GraphEvent.WorkerAdopted(
                 session.worker,
                 info.node(),
-                info.roles().stream().sorted().toList(),
+                List.copyOf(new TreeSet<>(info.roles())),
                 info.slots(),
                 new TreeMap<>(info.resources()),
                 info.memoryBytes()));

@@ -109,8 +109,8 @@ final class LiveCandidates extends TasksToPlace {
             live = sessions.all().stream()
                     .filter(session -> session.adopted && session.drain == null)
                     .toList();
-            workers = live.stream().mapToInt(session -> session.worker).toArray();
-            slots = live.stream().mapToInt(session -> session.info.slots()).toArray();
+            workers = new int[live.size()];
+            slots = new int[live.size()];
             keys = new long[workers.length];
             busiest = new MinTree(workers.length);
             workerKeys = new long[0];
@@ -119,6 +119,8 @@ final class LiveCandidates extends TasksToPlace {
             candidates = new int[sessions.limit()];
             Arrays.fill(candidates, -1);
             for (int i = 0; i < workers.length; i++) {
+                workers[i] = live.get(i).worker;
+                slots[i] = live.get(i).info.slots();
                 candidates[workers[i]] = i;
             }
             neighbours.reset(live);

@@ -57,6 +57,9 @@ final class WaitingTasks {
     }
 
     int[] places() {
+        if (byPlace.isEmpty()) {
+            return new int[0];
+        }
         return byPlace.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
 

@@ -52,6 +52,9 @@ public final class Quiescence {
 
     /** The effects that hold up a waiter. */
     public IntStream blockingEffects() {
+        if (blockers.isEmpty()) {
+            return IntStream.empty();
+        }
         return blockers.values().stream()
                 .mapToInt(Integer::intValue)
                 .filter(vertex -> vertex >= 0 && isBusy(vertex) && Skipping.isUnsettled(state, vertex));

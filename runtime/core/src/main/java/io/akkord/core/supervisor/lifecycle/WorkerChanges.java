@@ -7,6 +7,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.host.GraphContext;
 import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.core.supervisor.host.WorkerAccess;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -56,9 +57,10 @@ final class WorkerChanges {
         }
         if (scheduler.isSubmitted() && !scheduler.isEnded() && tick <= TICKS_OF_WAITING && tick != checkedTick) {
             checkedTick = tick;
-            scheduler.knownDead(scheduler.missingWorkers().stream()
-                    .filter(access::isKnownDead)
-                    .collect(Collectors.toSet()));
+            List<String> missing = scheduler.missingWorkers();
+            if (!missing.isEmpty()) {
+                scheduler.knownDead(missing.stream().filter(access::isKnownDead).collect(Collectors.toSet()));
+            }
         }
     }
 

@@ -235,6 +235,9 @@ public interface GraphView extends Vertices {
 
     /** The call by which the workflow has asked to continue as a new run. */
     default OptionalInt continuation() {
+        if (calls().isEmpty()) {
+            return OptionalInt.empty();
+        }
         return calls().with(CallHeader.Role.CONTINUE)
                 .filter(call -> !marks().isAbandoned(call) && !marks().isSuspended(call))
                 .max();

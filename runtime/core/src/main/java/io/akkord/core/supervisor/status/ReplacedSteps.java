@@ -17,6 +17,9 @@ public final class ReplacedSteps {
 
     /** For the graph's status; empty if no step was replaced. */
     public static Optional<String> message(GraphView state) {
+        if (state.calls().isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.of(state.cleanUps()
                         .interruptedCalls()
                         .boxed()

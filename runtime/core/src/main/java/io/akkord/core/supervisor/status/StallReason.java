@@ -68,10 +68,15 @@ public final class StallReason {
         if (sessions.used().size() < sessions.all().size()) {
             return Optional.empty();
         }
+        for (WorkerSession session : sessions.all()) {
+            if (session.adopted && !session.executing.paused()) {
+                return Optional.empty();
+            }
+        }
         List<WorkerSession> adopted =
                 sessions.all().stream().filter(session -> session.adopted).toList();
         boolean isDone = state.unfinished() == 0 && state.counts().reruns() == 0;
-        return !isDone && !adopted.isEmpty() && adopted.stream().allMatch(session -> session.executing.paused())
+        return !isDone && !adopted.isEmpty()
                 ? Optional.of(
                         "results fill the memory of " + named(ids(adopted)) + ", so each worker runs one task at a "
                                 + "time; add workers, or raise akkord.worker.memory-limit")
