@@ -160,10 +160,10 @@ class QueuedGraphsTest {
     @Test
     void aFullQueueHoldsUpTheSubmissionsOfItsOwnPoolOnly() {
         IntStream.range(0, 100).forEach(number -> session.submit(job(number)));
-        Stream.generate(node.access().admin().requests()::pools)
-                .filter(known -> known.pools().stream().anyMatch(pool -> pool.queuedGraphs() == 100))
-                .findFirst()
-                .orElseThrow();
+        assertThat(Stream.generate(node.access().admin().requests()::pools)
+                        .filter(known -> known.pools().stream().anyMatch(pool -> pool.queuedGraphs() == 100))
+                        .findFirst())
+                .isPresent();
 
         CompletableFuture<Integer> late =
                 CompletableFuture.supplyAsync(() -> session.compute(Task.call(QueuedGraphsTest::note, -1)));
