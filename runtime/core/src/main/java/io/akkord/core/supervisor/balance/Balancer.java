@@ -72,7 +72,7 @@ public final class Balancer {
     /** Each move is known until the attempt that follows it has ended. */
     private final Map<Integer, Move> moves = new HashMap<>();
 
-    private final BitSet justLeft = new BitSet();
+    private final BitSet justYielded = new BitSet();
     private long yieldedNanos = Long.MIN_VALUE;
     private int nextRequest;
     private boolean isRecalling;
@@ -174,7 +174,7 @@ public final class Balancer {
     /** Ends a decision by answering the offers and publishing the graph's load. */
     public void advance(long nowNanos, boolean wantsMoves, boolean recalls) {
         isRecalling = recalls;
-        justLeft.clear();
+        justYielded.clear();
         boolean mayMove = wantsMoves && recorder.supports(ClusterFeature.LOAD_REPORTS);
         stalled.advance(nowNanos);
         expire(nowNanos);
@@ -287,7 +287,7 @@ public final class Balancer {
             recorder.record(new GraphEvent.EffectsRecalled(effects));
         }
         neighbours.left(source.worker, nowNanos);
-        justLeft.set(source.worker);
+        justYielded.set(source.worker);
         yieldedNanos = nowNanos;
         for (int task : tasks) {
             Stall asked = request == null ? null : request.tasks().get(task);
@@ -309,8 +309,8 @@ public final class Balancer {
     }
 
     /** Whether a worker has given tasks back in this decision, which frees none of its slots. */
-    public boolean hasJustLeft(int worker) {
-        return justLeft.get(worker);
+    public boolean hasJustYielded(int worker) {
+        return justYielded.get(worker);
     }
 
     public boolean hasYieldedSince(long nanos) {

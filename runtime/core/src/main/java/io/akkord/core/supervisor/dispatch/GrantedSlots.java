@@ -116,7 +116,7 @@ public final class GrantedSlots {
         int candidate = waiting().candidate(held.worker());
         if (candidate < 0
                 || plan().ledger.hasResources()
-                || plan().balancer.hasJustLeft(plan().candidates.worker(candidate))) {
+                || plan().balancer.hasJustYielded(plan().candidates.worker(candidate))) {
             return Stream.empty();
         }
         int slots = held.slots() / Want.WHOLE;
