@@ -6,16 +6,20 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.bag.value.Pair;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,6 +63,9 @@ class ChangingMemoryTest extends InlineBags {
                 Named.of("a fold that iterates over a hash map", ChangingMemoryTest::frequentItems),
                 Named.of(
                         "repartition after that fold", bag -> frequentItems(bag).repartition(3)),
+                Named.of("a fold with transient state", bag -> bag.foldBy(
+                                n -> n % 20, new Distinct(), Distinct::add, Distinct::merge)
+                        .map(pair -> pair.second().items)),
                 Named.of("groups", bag -> bag.groupBy(n -> n % 10)),
                 Named.of("cogroups", bag -> bag.cogroup(bag, n -> n % 10, n -> n % 12)),
                 Named.of("a join", bag -> bag.fullJoin(bag.sample(0.02, SEED), n -> n % 20, n -> n % 25)),
@@ -69,19 +76,39 @@ class ChangingMemoryTest extends InlineBags {
     @ParameterizedTest
     @MethodSource("operations")
     void everyPartitionIsTheSameWhateverMemoryTheNeighboursLeave(Function<Bag<Integer>, Bag<?>> operation) {
-        String alone = partitions(operation, Neighbour.ABSENT);
+        String alone = partitions(operation, Neighbour.ABSENT, MEMORY);
 
         for (Neighbour neighbour : List.of(Neighbour.LARGE, Neighbour.RESTLESS, Neighbour.LATE)) {
-            assertThat(partitions(operation, neighbour))
+            assertThat(partitions(operation, neighbour, MEMORY))
                     .as("seed %d, neighbour %s", SEED, neighbour)
                     .isEqualTo(alone);
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("operations")
+    void everyPartitionIsTheSameOnWorkersWithUnequalMemory(Function<Bag<Integer>, Bag<?>> operation) {
+        String plenty = partitions(operation, Neighbour.ABSENT, 64 * MEMORY);
+        for (int memory = MEMORY / 16; memory <= MEMORY; memory += memory / 2) {
+            assertThat(partitions(operation, Neighbour.ABSENT, memory))
+                    .as("seed %d, %d bytes", SEED, memory)
+                    .isEqualTo(plenty);
+        }
+    }
+
+    @Test
+    void aFoldKeepsTheTransientStateOfItsAccumulatorWithinAPartition() {
+        Bag<Integer> sizes = bags.of(NUMBERS, 1)
+                .foldBy(n -> n % 2, new Distinct(), Distinct::add, Distinct::merge)
+                .map(pair -> pair.second().items.size());
+
+        assertThat(session.compute(sizes.partitions())).containsExactly(List.of(23, 23));
+    }
+
     /** Returns text, because {@code equals} ignores the order within sets and maps. */
-    private String partitions(Function<Bag<Integer>, Bag<?>> operation, Neighbour neighbour) {
+    private String partitions(Function<Bag<Integer>, Bag<?>> operation, Neighbour neighbour, int memory) {
         Bag<?> result = operation.apply(bags.of(NUMBERS, 2).map(n -> neighbour.moveAt(n)));
-        try (Provisions worker = new Provisions(folder, new Provisions.Limits(MEMORY, 1, List.of()), bytes -> {});
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(memory, 1, List.of()), bytes -> {});
                 TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
             return session.compute(
                             result.map(record -> neighbour.moveAt(record)).partitions())
@@ -105,5 +132,23 @@ class ChangingMemoryTest extends InlineBags {
         }
         counts.merge(item, inherited + 1, Long::sum);
         return counts;
+    }
+
+    /** A decoded copy forgets what it has seen. */
+    static final class Distinct {
+        final List<String> items = new ArrayList<>();
+        private final transient Set<Integer> seen = new HashSet<>();
+
+        Distinct add(Integer number) {
+            if (seen.add(number % 23)) {
+                items.add("item " + number % 23);
+            }
+            return this;
+        }
+
+        Distinct merge(Distinct other) {
+            other.items.stream().filter(item -> !items.contains(item)).forEach(items::add);
+            return this;
+        }
     }
 }

@@ -24,11 +24,19 @@ public final class Combining {
             implements Ending<T, Parts<Blob>> {
         @Override
         public Parts<Blob> finish(Iterator<T> records, StageScope scope) throws Exception {
+            return send(records, scope, false);
+        }
+
+        private Parts<Blob> send(Iterator<T> records, StageScope scope, boolean sortsAll) throws Exception {
             Operation1<? super T, ?> keyOf = key.get();
-            CombiningTable<T, ?, ?> table = new CombiningTable<>(combiner, scope);
+            CombiningTable<T, ?, ?> table = new CombiningTable<>(combiner, scope, sortsAll);
             while (records.hasNext()) {
                 T record = records.next();
                 table.add(keyOf.apply(record), record);
+                if (table.hasOverflowed()) {
+                    Ending<T, Parts<Blob>> sorting = (again, fresh) -> send(again, fresh, true);
+                    throw new Ending.Restart(sorting);
+                }
             }
             return Run.toParts(table.sorted(), partitions, entry -> entry.partitionOf(partitions), scope);
         }

@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  * of doubles to the last digit.
  *
  * <p>A result may grow as it is folded, so it is weighed again whenever the number of its records has doubled: that costs a constant
- * for each record. If they outgrow the memory, all leave the table.
- *
- * <p>The user's function continues with a decoded copy of a result that has left, and can notice that: a hash map may iterate in
- * another order, for example. So only a table that counts shrinks for the task's neighbours.
+ * for each record. Results that outgrow the memory cannot be spilled, because the user's function could tell a decoded copy from its
+ * original, by shared references or the order of a hash map. The task then starts again with a table that is full from the beginning.
  */
 final class CombiningTable<T, V, A> {
     /** Objects take about four times their encoding, and may double before they are weighed again. */
@@ -38,7 +36,7 @@ final class CombiningTable<T, V, A> {
     private final Combiner.Folder<T, V, A> folder;
     private final boolean onlyCounts;
     private final StageScope scope;
-    private final Sorter folded;
+
     private final Sorter waiting;
 
     /** Of the places in the columns below. Frequent keys come early, and so lie close together. */
@@ -51,11 +49,11 @@ final class CombiningTable<T, V, A> {
     private long weight;
     private boolean isFull;
 
-    CombiningTable(Combiner<T, V, A> combiner, StageScope scope) {
+    CombiningTable(Combiner<T, V, A> combiner, StageScope scope, boolean isFull) {
         this.folder = combiner.folder(scope);
         this.onlyCounts = combiner instanceof Combiner.Counting;
         this.scope = scope;
-        this.folded = new Sorter(RunEntry.BY_HASH, scope);
+        this.isFull = isFull;
         this.waiting = new Sorter(RunEntry.BY_HASH, scope);
     }
 
@@ -97,7 +95,7 @@ final class CombiningTable<T, V, A> {
         return scope.copy(folder.value().apply(record));
     }
 
-    private void insert(Object name, RunEntry key, A result) throws IOException {
+    private void insert(Object name, RunEntry key, A result) {
         int number = keys.size();
         if (number == records.length) {
             records = Arrays.copyOf(records, 2 * number);
@@ -111,51 +109,45 @@ final class CombiningTable<T, V, A> {
         weigh(number);
     }
 
-    private void weigh(int number) throws IOException {
+    private void weigh(int number) {
         A result = results.get(number);
         if (!(result instanceof Long || result instanceof Integer || result instanceof Double)) {
             weight -= weights[number];
             weights[number] = (long) HEAP_PER_ENCODED_BYTE * scope.encode(result).length;
             weight += weights[number];
         }
-        // Both decisions need the same limit, because a table that was emptied must take no key again.
-        long memory = onlyCounts ? scope.memory() : scope.fixedMemory();
-        isFull |= weight > SHARE_FOR_KEYS * memory;
-        if (weight > memory) {
-            empty();
-        }
+        isFull |= weight > SHARE_FOR_KEYS * scope.memory();
     }
 
-    private void empty() throws IOException {
-        numbers = new KeyNumbers();
-        for (int number = keys.size() - 1; number >= 0; number--) {
-            Object result = results.remove(number);
-            folded.add(keys.remove(number).withValue(scope.encode(onlyCounts ? records[number] : result)));
-        }
+    /** A single result has to fit into the heap in any case. */
+    boolean hasOverflowed() {
+        return weight > scope.mostMemory() && keys.size() > 1;
     }
 
     /** The result of each key, by hash; to be called once. */
     Feed<RunEntry> sorted() throws IOException {
-        empty();
-        Feed<RunEntry> results = folded.sorted();
+        Feed<RunEntry> folded = drain();
         Feed<RunEntry> values = waiting.sorted();
         return new Feed<>() {
             @Override
             protected @Nullable RunEntry advance() throws Exception {
-                if (RunEntry.isFirst(results, values)) {
-                    return results.hasNext() ? goOn(results.next(), values) : end();
+                if (RunEntry.isFirst(folded, values)) {
+                    return folded.hasNext() ? folded.next() : end();
                 }
                 RunEntry first = values.next();
-                return fold(first, folder.first().apply(scope.decode(first.value())), values);
+                A start = folder.first().apply(scope.decode(first.value()));
+                return first.withValue(scope.encode(Combining.fold(first, start, folder.add(), values, scope)));
             }
         };
     }
 
-    private RunEntry goOn(RunEntry result, Feed<RunEntry> values) throws Exception {
-        return result.goesOnIn(values) ? fold(result, scope.decode(result.value()), values) : result;
-    }
-
-    private RunEntry fold(RunEntry key, A soFar, Feed<RunEntry> values) throws Exception {
-        return key.withValue(scope.encode(Combining.fold(key, soFar, folder.add(), values, scope)));
+    private Feed<RunEntry> drain() throws IOException {
+        numbers = new KeyNumbers();
+        Sorter folded = new Sorter(RunEntry.BY_HASH, scope);
+        for (int number = keys.size() - 1; number >= 0; number--) {
+            Object result = results.remove(number);
+            folded.add(keys.remove(number).withValue(scope.encode(onlyCounts ? records[number] : result)));
+        }
+        return folded.sorted();
     }
 }

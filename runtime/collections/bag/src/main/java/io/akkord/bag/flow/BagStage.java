@@ -15,14 +15,22 @@ import java.util.List;
 public record BagStage<R>(List<BagStep<?, ?>> steps, Ending<?, R> ending, int broadcasts, long spillBytes)
         implements Operation2<Integer, List<Object>, R> {
     @Override
-    @SuppressWarnings("unchecked") // the plan has put together only what fits
     public R apply(Integer partition, List<Object> inputs) throws Exception {
+        try {
+            return run(partition, inputs, ending);
+        } catch (Ending.Restart restart) {
+            return run(partition, inputs, restart.other);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the plan has put together only what fits
+    private R run(int partition, List<Object> inputs, Ending<?, ?> last) throws Exception {
         try (StageScope scope = new StageScope(partition, inputs.subList(0, broadcasts), spillBytes)) {
             Iterator<?> records = inputs.listIterator(broadcasts);
             for (BagStep<?, ?> step : steps) {
                 records = ((BagStep<Object, ?>) step).apply((Iterator<Object>) records, scope);
             }
-            return ((Ending<Object, R>) ending).finish((Iterator<Object>) records, scope);
+            return ((Ending<Object, R>) last).finish((Iterator<Object>) records, scope);
         }
     }
 

@@ -10,6 +10,17 @@ import java.util.Optional;
 public interface Ending<T, R> {
     R finish(Iterator<T> records, StageScope scope) throws Exception;
 
+    /** Thrown by an ending to have the task read its inputs again, for another ending with the same types. */
+    final class Restart extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final transient Ending<?, ?> other;
+
+        public Restart(Ending<?, ?> other) {
+            this.other = other;
+        }
+    }
+
     record ToList<T>() implements Ending<T, List<T>> {
         @Override
         public List<T> finish(Iterator<T> records, StageScope scope) {

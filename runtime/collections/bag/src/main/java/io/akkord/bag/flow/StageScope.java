@@ -66,8 +66,8 @@ public final class StageScope implements Closeable {
         return Math.max(memory / MOST_SHRINKING, Math.min(memory, budget.shareBytes() / BUFFERS));
     }
 
-    /** The upper limit of {@link #memory()}, which is the same in every try. It is for decisions that can affect a result. */
-    public long fixedMemory() {
+    /** The upper limit of {@link #memory()}, which does not change with the neighbours. */
+    public long mostMemory() {
         return memory;
     }
 
