@@ -3,7 +3,7 @@ package io.akkord.persistence.verify;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StateFiles;

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.stream.PauseFence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public record StreamFigures(
             case COMPLETED -> left == State.RUNNING ? State.FAILED : left; // the next one was deleted
             case CANCELLED -> State.PAUSED;
             case FAILED, DAMAGED -> State.FAILED;
-            default -> State.RUNNING;
+            default -> PauseFence.isOpen(newest) ? State.PAUSED : State.RUNNING;
         };
     }
 }

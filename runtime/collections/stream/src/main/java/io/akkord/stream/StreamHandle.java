@@ -9,7 +9,8 @@ import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.PauseFence;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.stream.round.Deletion;
 import io.akkord.stream.round.OpenRound;
 import io.akkord.stream.round.Resume;
@@ -63,7 +64,9 @@ public final class StreamHandle {
         Optional<String> message =
                 switch (state) {
                     case RUNNING -> last.message().or(details::message);
-                    case PAUSED -> last.message().or(() -> Optional.of("it has read all that was available"));
+                    case PAUSED -> PauseFence.isOpen(last)
+                            ? Optional.of("the stream is paused")
+                            : last.message().or(() -> Optional.of("it has read all that was available"));
                     case FAILED -> last.message()
                             .or(() -> Optional.ofNullable(series.lostGraph().getMessage()));
                     case ENDED -> last.message();
@@ -117,7 +120,7 @@ public final class StreamHandle {
     private static Optional<OpenRound> openRound(Series series) {
         return series.look(rounds -> {
             GraphStatus last = last(series, rounds);
-            if (!last.state().isFinal()) {
+            if (!last.state().isFinal() && !PauseFence.isOpen(last)) {
                 return Optional.of(OpenRound.of(series, last));
             }
             awaitLast(series, rounds);
@@ -129,7 +132,7 @@ public final class StreamHandle {
     private static boolean awaitLast(Series series, List<GraphStatus> rounds) {
         GraphStatus last = last(series, rounds);
         StreamFigures.State state = StreamFigures.of(series.session(), rounds).stateWith(last);
-        if (state == StreamFigures.State.PAUSED && last.state() == GraphStatus.State.CANCELLED) {
+        if (state == StreamFigures.State.PAUSED && last.state() != GraphStatus.State.COMPLETED) {
             throw new GraphCancelledException("stream " + series.stream() + " is paused; resume it, or start it again");
         }
         if (state == StreamFigures.State.FAILED) {

@@ -3,7 +3,9 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.internal.stream.PauseFence;
 import io.akkord.bag.value.Pair;
+import io.akkord.stream.round.Series;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -58,6 +60,25 @@ public class RestartTest extends StreamFixture {
         stream.resume();
         pass(1);
 
+        assertThat(sink.records()).containsExactly(1L, 3L, 7L);
+    }
+
+    @Test
+    void aStreamWhoseProgramDiedWithinAPauseIsPausedAndCanBeResumed() {
+        StreamHandle stream = runningSums(clicks(feed)).start("s", sink);
+        feed.add(0, Click.at("a", 1, 2));
+        pass(1);
+        stream.pause();
+        Series series = Series.of(session, "s");
+        assertThat(series.claim(series.next(series.rounds()), PauseFence.graph()))
+                .isTrue();
+
+        assertThat(stream.status().state()).hasToString("PAUSED");
+        assertThat(stream.status().message()).hasValue("the stream is paused");
+        assertThatThrownBy(stream::await).hasMessageContaining("is paused");
+        feed.add(0, Click.at("a", 2, 4));
+        stream.resume();
+        pass(1);
         assertThat(sink.records()).containsExactly(1L, 3L, 7L);
     }
 

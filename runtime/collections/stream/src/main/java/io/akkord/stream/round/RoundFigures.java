@@ -4,7 +4,7 @@ import io.akkord.api.Operation2;
 import io.akkord.api.Session;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.RuntimeSession;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.source.SourceState;
 import io.akkord.stream.internal.store.StateVersion;

@@ -3,7 +3,7 @@ package io.akkord.stream.round;
 import io.akkord.api.Graph;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.Task;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.task.LookupTables;

@@ -16,6 +16,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.stream.PauseFence;
 import io.akkord.stream.value.StreamException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +158,7 @@ public record Series(Session session, String stream, boolean isInTask) {
             if (isFenced || next(rounds) == lastCompleted(rounds) + 1) {
                 return;
             }
-            isFenced = claim(next(rounds), Graph.of(Task.awaiting("nothing", Boolean.class)));
+            isFenced = claim(next(rounds), PauseFence.graph());
         }
     }
 

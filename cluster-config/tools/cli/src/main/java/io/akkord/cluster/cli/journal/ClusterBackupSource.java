@@ -6,7 +6,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.execution.checkpoint.ResultReader;
 import io.akkord.persistence.manage.BackupSource;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.DaemonThreads;
-import io.akkord.api.internal.StreamDetails;
+import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.core.admin.GraphSummary;
 import java.time.Duration;

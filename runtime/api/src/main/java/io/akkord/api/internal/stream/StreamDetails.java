@@ -1,4 +1,4 @@
-package io.akkord.api.internal;
+package io.akkord.api.internal.stream;
 
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
