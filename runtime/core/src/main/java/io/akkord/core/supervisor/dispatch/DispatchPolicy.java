@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.collection.IntHeap;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.supervisor.balance.Balancer;
+import io.akkord.core.supervisor.decision.EffectInputs;
 import io.akkord.core.supervisor.decision.ExchangeSources;
 import io.akkord.core.supervisor.decision.Gate;
 import io.akkord.core.supervisor.decision.SchedulerSettings;

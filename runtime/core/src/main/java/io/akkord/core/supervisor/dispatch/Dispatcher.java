@@ -6,6 +6,7 @@ import io.akkord.core.placement.Placements;
 import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.decision.AllGates;
+import io.akkord.core.supervisor.decision.EffectInputs;
 import io.akkord.core.supervisor.decision.Gate;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.ResultSources;

@@ -1,11 +1,9 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.internal.Affinity;
-import io.akkord.core.allocation.Allocator;
 import io.akkord.core.allocation.SlotShape;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.MinTree;
-import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
 import io.akkord.core.supervisor.balance.Neighbours;
@@ -40,16 +38,11 @@ final class LiveCandidates extends TasksToPlace {
     /** Added to the key of a worker on which a task would wait for others, so that any other worker is preferred. */
     private static final long TAKEN = 1L << 62;
 
-    /** The only worker has so many tasks ahead of each slot at least: there is nobody to share them with. */
-    private static final int LEAST_OF_ONE = 1024;
-
-    /** Such a share of what is ahead of a worker may come beside that of others. */
-    private static final int SHARE_BESIDE = 8;
-
     private final SchedulerSettings settings;
     private final WorkLedger ledger;
     private final WaitingTasks waitedFor;
     private final AllowedWorkers allowed;
+    private final WorkerCredit credits;
     private final IntList touched = new IntList();
     private final IntList woken = new IntList();
     private List<WorkerSession> live = List.of();
@@ -65,12 +58,9 @@ final class LiveCandidates extends TasksToPlace {
     private Credit credit = Credit.ROOM;
     private Neighbours neighbours = new Neighbours();
     private Neighbours.Worker[] others = {};
-    private boolean followsLoad;
+
     private IntFunction<IntStream> avoided = task -> IntStream.empty();
     private long[] workerKeys = {};
-
-    /** While this is set, grants are the only credit. */
-    private @Nullable GrantedSlots grants;
 
     LiveCandidates(
             GraphView state,
@@ -82,13 +72,14 @@ final class LiveCandidates extends TasksToPlace {
         this.waitedFor = waitedFor;
         this.settings = settings;
         this.ledger = ledger;
+        this.credits = new WorkerCredit(settings, ledger);
         this.allowed = new AllowedWorkers(state, this::rate);
     }
 
     /** Takes the load of other graphs into account. It changes the credit only if the strategy follows the load. */
     void beside(Neighbours graphs, boolean strategyFollowsLoad) {
         neighbours = graphs;
-        followsLoad = strategyFollowsLoad;
+        credits.followLoad(strategyFollowsLoad);
     }
 
     /** Takes the workers that are left out of the set of a task that has failed before. */
@@ -97,7 +88,7 @@ final class LiveCandidates extends TasksToPlace {
     }
 
     void ration(@Nullable GrantedSlots slotsGranted) {
-        grants = slotsGranted;
+        credits.ration(slotsGranted);
         touchAll();
     }
 
@@ -126,6 +117,7 @@ final class LiveCandidates extends TasksToPlace {
             neighbours.reset(live);
             others = new Neighbours.Worker[workers.length];
             Arrays.setAll(others, i -> neighbours.of(workers[i]));
+            credits.reset(live, workers, slots, others);
             allowed.reset(live, slots);
             touched.clear();
             woken.clear();
@@ -175,36 +167,10 @@ final class LiveCandidates extends TasksToPlace {
 
     private void rate(CandidateSet set, int place) {
         int candidate = set.members[place];
-        boolean isFree = isFree(candidate, set.footprint);
-        boolean lacksShare = set.members.length == 1 ? ready(candidate) < slots[candidate] : lacksShare(candidate);
-        boolean hasCredit = grants != null ? grants.hasSlot(candidate) : lacksShare || (followsLoad && isFree);
+        boolean isFree = credits.isFree(candidate, set.footprint);
+        boolean hasCredit = credits.hasIdleSlot(candidate, set.members.length == 1, isFree);
         set.idle.set(place, hasCredit ? keys[candidate] | (isFree ? 0 : TAKEN) : MinTree.OUT);
-        set.roomy.set(place, hasRoom(candidate) ? keys[candidate] : MinTree.OUT);
-    }
-
-    /** Whether a further task would begin at once, given the tasks of all graphs. */
-    private boolean isFree(int candidate, Footprint footprint) {
-        if (!mayWaitWithoutSlot(candidate)) {
-            return ready(candidate) + others[candidate].tasks() < slots[candidate];
-        }
-        WorkerInfo worker = live.get(candidate).info;
-        Load all = others[candidate].load().plus(loadOn(workers[candidate]));
-        return all.threads(worker, false) + footprint.threadsOn(worker) <= slots[candidate]
-                && all.leavesResources(worker, footprint);
-    }
-
-    private boolean mayWaitWithoutSlot(int candidate) {
-        return ledger.hasResources() || !live.get(candidate).polling.parts().isEmpty();
-    }
-
-    /** A graph keeps a ready task for each slot on a worker that other graphs fill, too, since it would never get its turn otherwise. */
-    private boolean lacksShare(int candidate) {
-        return ready(candidate) < slots[candidate] && !others[candidate].isAvoided() && !isOverfull(candidate);
-    }
-
-    /** Hundreds of graphs that each queue tasks on every worker of a large cluster would exhaust their coordinator. */
-    private boolean isOverfull(int candidate) {
-        return followsLoad && workers.length >= Allocator.LARGE_CLUSTER && others[candidate].tasks() > slots[candidate];
+        set.roomy.set(place, credits.hasRoom(candidate) ? keys[candidate] : MinTree.OUT);
     }
 
     /** Whether tasks are left, and a worker without credit could get some when other graphs leave it. */
@@ -213,16 +179,14 @@ final class LiveCandidates extends TasksToPlace {
         boolean mayGainCredit = false;
         for (int candidate = 0; candidate < workers.length && undispatched > 0; candidate++) {
             undispatched -= state.workers().inFlight(workers[candidate]);
-            mayGainCredit |= others[candidate].isAvoided()
-                    || isOverfull(candidate)
-                    || (!lacksShare(candidate) && mayWaitWithoutSlot(candidate));
+            mayGainCredit |= credits.dependsOnNeighbours(candidate);
         }
         return mayGainCredit && undispatched > 0;
     }
 
     @Override
     public Load loadOn(int worker) {
-        return ledger.load(worker).minus(live.get(candidate(worker)).polling);
+        return credits.ownLoad(candidate(worker));
     }
 
     @Override
@@ -232,7 +196,7 @@ final class LiveCandidates extends TasksToPlace {
 
     /** Notes a candidate that tasks wait for, if it has credit of either kind. */
     void wake(int candidate) {
-        if (hasIdleSlot(candidate) || hasRoom(candidate)) {
+        if (credits.hasIdleSlot(candidate) || credits.hasRoom(candidate)) {
             woken.add(candidate);
         }
     }
@@ -264,7 +228,7 @@ final class LiveCandidates extends TasksToPlace {
     boolean anyFreeSlot() {
         settle();
         int best = allowed.all().idle.best();
-        return best >= 0 && isFree(best, Footprint.SLOT);
+        return best >= 0 && credits.isFree(best, Footprint.SLOT);
     }
 
     /** The worker with the longest backlog that is worth moving and may be asked for it; -1 if there is none. */
@@ -276,36 +240,6 @@ final class LiveCandidates extends TasksToPlace {
     /** Tasks of a worker that run, or could. */
     int ready(int candidate) {
         return ledger.ready(workers[candidate]);
-    }
-
-    private boolean hasIdleSlot(int candidate) {
-        return grants != null
-                ? grants.hasSlot(candidate)
-                : lacksShare(candidate) || (followsLoad && isFree(candidate, Footprint.SLOT));
-    }
-
-    /** Whether it is to be given more. */
-    private boolean hasRoom(int candidate) {
-        return isShort(candidate, settings.horizonMicros())
-                && ledger.inFlight(workers[candidate]) < settings.window() - settings.window() / SHARE_BESIDE;
-    }
-
-    /** Whether it may be given more beside others that are to be: then neighbours are not parted by who told first. */
-    private boolean takesMore(int candidate) {
-        return isShort(candidate, settings.horizonMicros() + settings.horizonMicros() / SHARE_BESIDE)
-                && ledger.inFlight(workers[candidate]) < settings.window();
-    }
-
-    private boolean isShort(int candidate, long micros) {
-        if (grants != null) {
-            return grants.hasRoom(candidate);
-        }
-        if ((followsLoad && others[candidate].isDoubted()) || isOverfull(candidate)) {
-            return false;
-        }
-        int worker = workers[candidate];
-        return ledger.micros(worker) < slots[candidate] * micros
-                || (workers.length == 1 && ledger.inFlight(worker) < slots[candidate] * LEAST_OF_ONE);
     }
 
     /** From now on {@link #hasCredit} and {@link #leastLoaded} are about this kind of credit. */
@@ -456,7 +390,7 @@ final class LiveCandidates extends TasksToPlace {
 
     @Override
     public boolean hasCredit(int candidate) {
-        return credit == Credit.IDLE ? hasIdleSlot(candidate) : takesMore(candidate);
+        return credit == Credit.IDLE ? credits.hasIdleSlot(candidate) : credits.takesMore(candidate);
     }
 
     @Override

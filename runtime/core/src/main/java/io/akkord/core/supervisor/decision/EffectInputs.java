@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.dispatch;
+package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.supervisor.state.GraphView;
 
@@ -7,15 +7,15 @@ import io.akkord.core.supervisor.state.GraphView;
  * whatever dies, every try of it sees the same inputs byte for byte. So what effects read is made durable whatever the
  * graph's durability, and an effect is never dispatched ahead.
  */
-final class EffectInputs {
+public final class EffectInputs {
 
     private EffectInputs() {}
 
-    static boolean is(GraphView state, int task) {
+    public static boolean is(GraphView state, int task) {
         return state.graph().options(task).effect();
     }
 
-    static boolean inputsAreDurable(GraphView state, int task) {
+    public static boolean inputsAreDurable(GraphView state, int task) {
         for (int at = state.graph().inputStart(task); at < state.graph().inputEnd(task); at++) {
             int input = state.graph().input(at);
             if (!state.tasks().isRecorded(input)
