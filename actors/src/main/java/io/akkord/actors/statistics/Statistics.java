@@ -136,7 +136,7 @@ public final class Statistics implements Extension {
                         graphs.values().stream().map(GraphMetrics::demand),
                         poolUse.stream()
                                 .map(pool -> new Demand(pool.passivatedMicros(), (int)
-                                        Math.min(Integer.MAX_VALUE, pool.passivatedTasks()))))
+                                        Math.min(Integer.MAX_VALUE, pool.passivatedSlots()))))
                 .toList();
     }
 

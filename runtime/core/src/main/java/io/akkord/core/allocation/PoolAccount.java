@@ -16,7 +16,7 @@ final class PoolAccount {
     private final Map<Long, PriorityLevel> levels = new HashMap<>();
     private double dominantSlots;
     int queuedGraphs;
-    private long passivatedTasks;
+    private long passivatedSlots;
     private long passivatedMicros;
 
     /** The passivated tasks whose run time was unknown. They are taken to be like those that live graphs now wait with. */
@@ -53,7 +53,7 @@ final class PoolAccount {
             micros += (wanted - want.tasks()) * want.micros();
             unknownTasks += want.micros() == 0 ? sign * wanted : 0;
         }
-        passivatedTasks += sign * slots;
+        passivatedSlots += sign * slots;
         passivatedMicros += sign * Math.min(micros, slots * (DesiredWorkers.USUAL_TARGET.toNanos() / 1000));
     }
 
@@ -85,7 +85,7 @@ final class PoolAccount {
                 settings,
                 (double) used.slots() / Want.WHOLE,
                 queuedGraphs,
-                passivatedTasks,
+                passivatedSlots,
                 passivatedMicros + (long) (unknownTasks * typicalMicros));
     }
 }
