@@ -168,7 +168,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     @Override
     public String journalPluginId() {
-        return isNew ? NewHistoryJournal.pluginId(context.getSystem()) : super.journalPluginId();
+        return isNew ? NewHistoryJournal.pluginId(context.getSystem().classicSystem()) : super.journalPluginId();
     }
 
     @Override

@@ -45,12 +45,25 @@ final class LevelDbScan {
     }
 
     static void from(DB db, LevelDbKey first, Step step) {
-        from(db, first.toBytes(), (key, value) -> step.take(LevelDbKey.of(key), value));
+        from(db, first, false, step);
+    }
+
+    /** @param fillsCache pays for short scans, because each reads a block of every level, which its neighbours need too */
+    static void from(DB db, LevelDbKey first, boolean fillsCache, Step step) {
+        scan(
+                db,
+                first.toBytes(),
+                options().fillCache(fillsCache),
+                (key, value) -> step.take(LevelDbKey.of(key), value));
     }
 
     /** @param step takes a key and its value, and says whether to go on */
     static void from(DB db, byte[] first, BiPredicate<byte[], byte[]> step) {
-        try (DBIterator iterator = reading(() -> db.iterator(options()))) {
+        scan(db, first, options(), step);
+    }
+
+    private static void scan(DB db, byte[] first, ReadOptions options, BiPredicate<byte[], byte[]> step) {
+        try (DBIterator iterator = reading(() -> db.iterator(options))) {
             boolean more = reading(() -> {
                 iterator.seek(first);
                 return iterator.hasNext();

@@ -1,9 +1,9 @@
 package io.akkord.persistence.leveldb;
 
 import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.UntypedAbstractActor;
-import akka.actor.typed.ActorSystem;
 import akka.persistence.JournalProtocol;
 import akka.persistence.Persistence;
 import com.typesafe.config.ConfigFactory;
@@ -24,7 +24,7 @@ public final class NewHistoryJournal extends UntypedAbstractActor {
             Persistence.get(context().system()).journalFor(LevelDbJournal.PLUGIN, ConfigFactory.empty());
 
     /** The id of this plugin if the journal is LevelDB, and otherwise the empty id of the default plugin. */
-    public static String pluginId(ActorSystem<?> system) {
+    public static String pluginId(ActorSystem system) {
         String plugin = system.settings().config().getString("akka.persistence.journal.plugin");
         return plugin.equals(LevelDbJournal.PLUGIN) ? "akkord-new-history" : "";
     }

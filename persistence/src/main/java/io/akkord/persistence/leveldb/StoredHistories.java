@@ -49,7 +49,10 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
     private void scan(String history, long from, LevelDbScan.Step step) {
         numbers.find(history)
                 .ifPresent(id -> LevelDbScan.from(
-                        db, LevelDbKey.event(id, from), (key, value) -> key.id() == id && step.take(key, value)));
+                        db,
+                        LevelDbKey.event(id, from),
+                        numbers.lastEvent(history) <= SHORT_HISTORY,
+                        (key, value) -> key.id() == id && step.take(key, value)));
     }
 
     private Optional<JournalEntry> event(String history, long number) {

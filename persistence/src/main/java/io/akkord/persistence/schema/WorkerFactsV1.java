@@ -1,6 +1,7 @@
 package io.akkord.persistence.schema;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,9 +43,8 @@ final class WorkerFactsV1 {
     record WorkerAdopted(
             int worker, String node, List<String> roles, int slots, List<Resource> resources, long memoryBytes) {
         static WorkerAdopted of(GraphEvent.WorkerAdopted e) {
-            List<Resource> resources = e.resources().entrySet().stream()
-                    .map(each -> new Resource(each.getKey(), each.getValue()))
-                    .toList();
+            List<Resource> resources = new ArrayList<>();
+            e.resources().forEach((name, amount) -> resources.add(new Resource(name, amount)));
             return new WorkerAdopted(e.worker(), e.node(), e.roles(), e.slots(), resources, e.memoryBytes());
         }
 

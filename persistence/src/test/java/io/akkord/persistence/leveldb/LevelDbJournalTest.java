@@ -211,8 +211,8 @@ class LevelDbJournalTest {
                 return Behaviors.same();
             });
             ActorRef entity = Adapter.toClassic(system.systemActorOf(collecting, "entity", Props.empty()));
-            ActorRef journal =
-                    Persistence.get(system).journalFor(NewHistoryJournal.pluginId(system), ConfigFactory.empty());
+            ActorRef journal = Persistence.get(system)
+                    .journalFor(NewHistoryJournal.pluginId(system.classicSystem()), ConfigFactory.empty());
 
             journal.tell(firstWrite("new", (byte) 1, entity), entity);
             assertThat(syncing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();

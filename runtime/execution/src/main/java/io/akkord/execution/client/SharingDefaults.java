@@ -34,7 +34,9 @@ final class SharingDefaults {
 
     /** Returns the values that the caller has chosen for its session. */
     Sharing chosen() {
-        return SessionView.current().chosen().orElse(parent().isPresent() ? Sharing.NONE : settings);
+        Sharing ofView = SessionView.current().chosen();
+        Sharing configured = settings;
+        return configured.equals(Sharing.NONE) || parent().isPresent() ? ofView : ofView.orElse(configured);
     }
 
     private Optional<GraphId> parent() {

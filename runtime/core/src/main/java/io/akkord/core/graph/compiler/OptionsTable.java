@@ -14,7 +14,9 @@ import java.util.function.IntSupplier;
 /** The distinct options of one graph's tasks. Nearly all tasks have those of the task before, which is tried first. */
 final class OptionsTable {
 
+    /** It lacks the first row, so that most graphs never hash their options. */
     private final Map<TaskOptions, Integer> index = new HashMap<>();
+
     private final List<TaskOptions> rows = new ArrayList<>();
     private final ContentIndex contents = new ContentIndex();
     private final IntSupplier clusterVersion;
@@ -25,8 +27,10 @@ final class OptionsTable {
     }
 
     int rowOf(TaskOptions options) {
-        if (rows.isEmpty() || !rows.get(last).equals(options)) {
-            last = index.computeIfAbsent(options, this::add);
+        if (rows.isEmpty()) {
+            add(options);
+        } else if (!rows.get(last).equals(options)) {
+            last = rows.get(0).equals(options) ? 0 : index.computeIfAbsent(options, this::add);
         }
         return last;
     }

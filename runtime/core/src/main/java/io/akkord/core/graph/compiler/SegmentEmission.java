@@ -60,10 +60,12 @@ final class SegmentEmission {
         literalOffsets.reserve(drafts.size() + 1);
         operationRows.reserve(drafts.size());
         optionsRows.reserve(drafts.size());
-        drafts.merged().stream()
-                .takeWhile(id -> id < drafts.firstId())
-                .map(registry::number)
-                .forEach(merged::add);
+        if (drafts.firstId() > 0) {
+            drafts.merged().stream()
+                    .takeWhile(id -> id < drafts.firstId())
+                    .map(registry::number)
+                    .forEach(merged::add);
+        }
         inputOffsets.add(0);
         literalOffsets.add(0);
         for (int row = 0; row < drafts.size(); row++) {

@@ -79,7 +79,9 @@ public final class GrowingGraph implements Vertices {
     public NextSegment sent(GraphSegment segment) {
         if (client == null && segment.operationTable().stream().noneMatch(GrowingGraph::isGrowing)) {
             SegmentCheck.checkMerged(segment);
-            Arrays.stream(segment.merged()).forEach(merged::mark);
+            for (int task : segment.merged()) {
+                merged.mark(task);
+            }
             return NextSegment.of(segment);
         }
         SegmentCheck.checkAlone(segment);

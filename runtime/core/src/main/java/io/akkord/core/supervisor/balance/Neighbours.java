@@ -93,9 +93,11 @@ public final class Neighbours {
     /** Takes the workers that may be given tasks, whenever they change. */
     public void reset(List<WorkerSession> live) {
         IntMap<Link> former = byNumber;
-        links.stream()
-                .filter(link -> !link.view().published.equals(Load.NONE))
-                .forEach(link -> unpublished.put(link.shared(), Load.NONE));
+        for (Link link : links) {
+            if (!link.view().published.equals(Load.NONE)) {
+                unpublished.put(link.shared(), Load.NONE);
+            }
+        }
         byNumber = new IntMap<>();
         links = new ArrayList<>();
         seenVersion = -1;

@@ -22,6 +22,7 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,10 @@ public final class Divergences {
 
     /** Takes the present list of registered workers. */
     public void registered(List<WorkerInfo> present) {
-        Set<String> ids = present.stream().map(WorkerInfo::workerId).collect(Collectors.toUnmodifiableSet());
+        Set<String> ids = new HashSet<>();
+        for (WorkerInfo worker : present) {
+            ids.add(worker.workerId());
+        }
         if (!workers.containsAll(ids)) {
             stopped.clear();
         }

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.collection.IntList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
@@ -48,7 +47,13 @@ public final class AllGates implements Gate {
 
     @Override
     public Optional<String> waitsFor() {
-        return Arrays.stream(all).flatMap(gate -> gate.waitsFor().stream()).findFirst();
+        for (Gate gate : all) {
+            Optional<String> reason = gate.waitsFor();
+            if (reason.isPresent()) {
+                return reason;
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

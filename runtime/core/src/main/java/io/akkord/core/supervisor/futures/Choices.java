@@ -52,11 +52,13 @@ public final class Choices {
                 vertex -> state.halt(vertex) != 0);
         this.nextUnseen = state.lateTasks().nextId();
         // A retry revives choices in one life and leaves them to the next, so their inputs may have ended already.
-        Arrays.stream(state.hasChoices() ? state.lateTasks().all() : new int[0])
-                .filter(this::isOpen)
-                .flatMap(state::inputs)
-                .filter(input -> input >= 0)
-                .forEach(released::add);
+        if (state.hasChoices()) {
+            Arrays.stream(state.lateTasks().all())
+                    .filter(this::isOpen)
+                    .flatMap(state::inputs)
+                    .filter(input -> input >= 0)
+                    .forEach(released::add);
+        }
         waits.onRelease(task -> {
             if (state.hasChoices()) {
                 released.add(task);

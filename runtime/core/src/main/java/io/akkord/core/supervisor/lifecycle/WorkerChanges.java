@@ -67,13 +67,20 @@ final class WorkerChanges {
     private void tell(Roster now) {
         String id = graph.id().value();
         toldVersion = now.version();
-        scheduler.died(now.deaths().stream().map(death -> death.of(id)).toList());
+        scheduler.died(
+                now.deaths().isEmpty()
+                        ? List.of()
+                        : now.deaths().stream().map(death -> death.of(id)).toList());
         if (turn.isEmpty() && !scheduler.isEnded()) {
             turn = OptionalLong.of(access.rotation().begin());
         }
         scheduler.workers(WorkerRotation.order(now.workers(), turn.orElse(0)));
         scheduler.leaving(now.leaving());
         scheduler.stuck(
-                now.stuck().stream().filter(body -> body.graph().equals(id)).toList());
+                now.stuck().isEmpty()
+                        ? List.of()
+                        : now.stuck().stream()
+                                .filter(body -> body.graph().equals(id))
+                                .toList());
     }
 }

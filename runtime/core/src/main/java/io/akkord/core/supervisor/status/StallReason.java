@@ -51,11 +51,13 @@ public final class StallReason {
 
     /** Why a worker is repeating an access to the checkpoint store. */
     public Optional<String> storeWait() {
-        return sessions.used().stream()
-                .filter(session -> !session.storeWait.isEmpty())
-                .findFirst()
-                .map(session -> "waits for the checkpoint store on " + session.info.node() + ": " + session.storeWait
+        for (WorkerSession session : sessions.used()) {
+            if (!session.storeWait.isEmpty()) {
+                return Optional.of("waits for the checkpoint store on " + session.info.node() + ": " + session.storeWait
                         + ". The graph resumes when the store can be used");
+            }
+        }
+        return Optional.empty();
     }
 
     private String unanswered() {

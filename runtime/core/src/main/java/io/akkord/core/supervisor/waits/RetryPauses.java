@@ -90,7 +90,8 @@ public final class RetryPauses implements Deadlines {
 
     /** Describes the retries, for people; empty unless a task waits for its next try. */
     public Optional<String> status() {
-        return pauses.stream().anyMatch(pause -> state.tasks().has(pause.task(), TaskTable.QUEUED))
+        return !pauses.isEmpty()
+                        && pauses.stream().anyMatch(pause -> state.tasks().has(pause.task(), TaskTable.QUEUED))
                 ? RetryReport.message(state)
                 : Optional.empty();
     }
