@@ -188,7 +188,7 @@ public record TaskOptions(
     /** Returns the number of slots that the task asks for, which is 1 by default. */
     @Experimental
     public int slots() {
-        return resources.getOrDefault(SLOTS, 1);
+        return resources.isEmpty() ? 1 : resources.getOrDefault(SLOTS, 1);
     }
 
     /** Returns a copy with a cluster-wide concurrency limit, as described for {@link Task#withLimit}. */

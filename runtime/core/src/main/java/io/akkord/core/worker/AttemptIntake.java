@@ -10,6 +10,7 @@ import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
+import java.util.List;
 import java.util.Objects;
 
 /** How attempts of tasks come to this worker and are taken from it. */
@@ -96,11 +97,16 @@ final class AttemptIntake {
     /** The graph leaves this worker. */
     void closed(WorkerGraph graph) {
         slots.forget(graph);
-        for (LocalTask local : graph.withRows()) {
-            cancel(graph, local);
+        List<LocalTask> open = graph.all(each -> each.row != null || each.unrecorded != null);
+        for (LocalTask local : open) {
+            if (local.row != null) {
+                cancel(graph, local);
+            }
         }
-        for (LocalTask local : graph.all(each -> each.unrecorded != null)) {
-            unrecorded.forget(local);
+        for (LocalTask local : open) {
+            if (local.unrecorded != null) {
+                unrecorded.forget(local);
+            }
         }
     }
 

@@ -253,6 +253,10 @@ final class LiveCandidates extends TasksToPlace {
 
     /** Whether any candidate has credit. */
     boolean anyCredit() {
+        // Neighbouring tasks go to one worker, which need not be ranked again after each of them.
+        if (credit == Credit.ROOM && touched.size() == 1 && waitedFor.isEmpty() && credits.hasRoom(touched.get(0))) {
+            return true;
+        }
         settle();
         return tree(allowed.all()).best() >= 0;
     }
