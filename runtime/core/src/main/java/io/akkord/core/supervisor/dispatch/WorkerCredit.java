@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a graph may give a worker more tasks. Workers are known by their places in {@link LiveCandidates}. */
 final class WorkerCredit {
-    /** The only worker has so many tasks ahead of each slot at least: there is nobody to share them with. */
-    private static final int LEAST_OF_ONE = 1024;
+    /** A lone worker may queue at least this many tasks per slot, because no other worker could take them. */
+    private static final int LONE_WORKER_TASKS = 1024;
 
-    /** Such a share of what is ahead of a worker may come beside that of others. */
-    private static final int SHARE_BESIDE = 8;
+    /** The horizon and the window are divided by this to give the margin between {@link #hasRoom} and {@link #takesMore}. */
+    private static final int MARGIN_DIVISOR = 8;
 
     private final SchedulerSettings settings;
     private final WorkLedger ledger;
@@ -96,20 +96,18 @@ final class WorkerCredit {
     }
 
     boolean hasIdleSlot(int candidate) {
-        return grants != null
-                ? grants.hasSlot(candidate)
-                : lacksShare(candidate) || (followsLoad && isFree(candidate, Footprint.SLOT));
+        return hasIdleSlot(candidate, false, isFree(candidate, Footprint.SLOT));
     }
 
-    /** Whether it is to be given more. */
+    /** Whether the worker needs more queued tasks. */
     boolean hasRoom(int candidate) {
         return isShort(candidate, settings.horizonMicros())
-                && ledger.inFlight(workers[candidate]) < settings.window() - settings.window() / SHARE_BESIDE;
+                && ledger.inFlight(workers[candidate]) < settings.window() - settings.window() / MARGIN_DIVISOR;
     }
 
-    /** Whether it may be given more beside others that are to be: then neighbours are not parted by who told first. */
+    /** Whether the worker accepts a task while another needs one. The margin keeps neighbouring tasks together. */
     boolean takesMore(int candidate) {
-        return isShort(candidate, settings.horizonMicros() + settings.horizonMicros() / SHARE_BESIDE)
+        return isShort(candidate, settings.horizonMicros() + settings.horizonMicros() / MARGIN_DIVISOR)
                 && ledger.inFlight(workers[candidate]) < settings.window();
     }
 
@@ -122,6 +120,6 @@ final class WorkerCredit {
         }
         int worker = workers[candidate];
         return ledger.micros(worker) < slots[candidate] * micros
-                || (workers.length == 1 && ledger.inFlight(worker) < slots[candidate] * LEAST_OF_ONE);
+                || (workers.length == 1 && ledger.inFlight(worker) < slots[candidate] * LONE_WORKER_TASKS);
     }
 }
