@@ -52,7 +52,7 @@ public record IndexTables(String schema) {
     private static final String NAMES = "SELECT graph, ended_millis, record FROM %s.graph_name ";
 
     /** Reads one row of an answer. */
-    interface Row<T> {
+    public interface Row<T> {
         T of(ResultSet row) throws SQLException;
     }
 
@@ -103,7 +103,7 @@ public record IndexTables(String schema) {
     }
 
     /** @param sql with the schema as its argument of a format */
-    <T> List<T> query(Connection connection, String sql, Row<T> reader, Object... values) throws SQLException {
+    public <T> List<T> query(Connection connection, String sql, Row<T> reader, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql.formatted(schema))) {
             bind(statement, values);
             List<T> all = new ArrayList<>();
@@ -117,7 +117,7 @@ public record IndexTables(String schema) {
     }
 
     /** As {@link #query}; says how many rows were changed. */
-    int update(Connection connection, String sql, Object... values) throws SQLException {
+    public int update(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql.formatted(schema))) {
             bind(statement, values);
             return statement.executeUpdate();
@@ -125,7 +125,7 @@ public record IndexTables(String schema) {
     }
 
     /** As {@link #update}, for several statements. */
-    boolean execute(Connection connection, String sql, Object... values) throws SQLException {
+    public boolean execute(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql.formatted(schema))) {
             bind(statement, values);
             return statement.execute();

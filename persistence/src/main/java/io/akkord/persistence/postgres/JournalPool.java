@@ -32,7 +32,7 @@ public final class JournalPool implements AutoCloseable {
     private static final int MAX_WAITING = 10_000;
 
     /** Something to do with a connection. */
-    interface Work<T> {
+    public interface Work<T> {
         T with(Connection connection) throws SQLException;
     }
 
@@ -62,7 +62,7 @@ public final class JournalPool implements AutoCloseable {
     }
 
     /** Does the work on a thread of the pool. The stage fails with the exception of the work itself. */
-    <T> CompletionStage<T> submit(Work<T> work) {
+    public <T> CompletionStage<T> submit(Work<T> work) {
         if (isFull()) {
             return CompletableFuture.failedFuture(
                     new RejectedExecutionException(MAX_WAITING + " statements are waiting for the database"));
@@ -106,7 +106,7 @@ public final class JournalPool implements AutoCloseable {
     }
 
     /** Does the work on the calling thread. */
-    <T> T call(Work<T> work) throws SQLException {
+    public <T> T call(Work<T> work) throws SQLException {
         try (Connection connection = connection()) {
             try {
                 return work.with(connection);

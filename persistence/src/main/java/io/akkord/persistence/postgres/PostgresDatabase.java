@@ -95,7 +95,7 @@ public final class PostgresDatabase implements Extension {
         return pool;
     }
 
-    IndexTables tables() {
+    public IndexTables tables() {
         return tables;
     }
 

@@ -70,7 +70,7 @@ public final class PostgresProblems {
     }
 
     /** The statements by which the owner of the tables lets the user in, to be run as they are. */
-    private static String grants(PostgresAccess access) {
+    static String grants(PostgresAccess access) {
         String schema = access.schema();
         String to = " TO \"" + access.user().replace("\"", "\"\"") + "\"";
         return "GRANT USAGE ON SCHEMA " + schema + to

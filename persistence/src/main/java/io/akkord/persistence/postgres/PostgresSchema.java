@@ -1,5 +1,6 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,14 +62,19 @@ public final class PostgresSchema implements StoredVersion {
 
     /** The statements that make the tables; running them again changes nothing. */
     public String sql() {
-        try (InputStream in = PostgresSchema.class.getResourceAsStream("journal.sql")) {
+        return script("journal.sql")
+                .replace("${index}", new IndexTables(access.schema()).sql())
+                .replace("${added}", new AddedTables(access.schema()).sql())
+                .replace("${schema}", access.schema())
+                .replace("${version}", Integer.toString(VERSION));
+    }
+
+    static String script(String name) {
+        try (InputStream in = PostgresSchema.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("journal.sql is missing on the class path");
+                throw new IllegalStateException(name + " is missing on the class path");
             }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("${index}", new IndexTables(access.schema()).sql())
-                    .replace("${schema}", access.schema())
-                    .replace("${version}", Integer.toString(VERSION));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -134,10 +141,45 @@ public final class PostgresSchema implements StoredVersion {
         try (Connection connection = access.connect("akkord upgrade");
                 Statement statement = connection.createStatement()) {
             addIndex(connection);
+            addTables(connection, version);
             statement.execute(
                     "INSERT INTO " + table("journal_schema") + " VALUES (" + version + ") ON CONFLICT DO NOTHING");
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    /**
+     * Adds the tables that the schema of an older release lacks, if the user may create them.
+     *
+     * @throws JournalUnavailableException if the cluster's version needs a table that this user cannot use
+     */
+    public void addTables() {
+        try (Connection connection = access.connect("akkord upgrade");
+                Statement statement = connection.createStatement()) {
+            addTables(connection, requireVersion(statement));
+        } catch (SQLException e) {
+            throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    private void addTables(Connection connection, int version) throws SQLException {
+        AddedTables tables = new AddedTables(access.schema());
+        if (tables.unusable(connection).isEmpty()) {
+            return;
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(ONE_AT_A_TIME + "; " + tables.sql());
+        } catch (SQLException e) {
+            if (!PostgresProblems.NO_RIGHT.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+        List<String> unusable = tables.unusable(connection);
+        if (!unusable.isEmpty() && ClusterFeature.COORDINATOR_LEASES.isIn(version)) {
+            throw unusable("version " + version + " needs the tables " + unusable + ", which the user " + access.user()
+                    + " may not create or write. The schema's owner can add them with \"akkord journal create-schema\", and then run: "
+                    + PostgresProblems.grants(access));
         }
     }
 

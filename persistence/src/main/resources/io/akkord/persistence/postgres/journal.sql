@@ -46,6 +46,8 @@ CREATE TABLE IF NOT EXISTS ${schema}.snapshot (
 
 ${index}
 
+${added}
+
 CREATE TABLE IF NOT EXISTS ${schema}.journal_schema (
   version INTEGER PRIMARY KEY
 );

@@ -142,7 +142,9 @@ final class Preflight {
 
     private static Runnable reserveJournal(NodePlan plan, Storage storage) {
         if (plan.database().isPresent()) {
-            new PostgresSchema(plan.database().get()).check("akkord preflight");
+            PostgresSchema schema = new PostgresSchema(plan.database().get());
+            schema.check("akkord preflight");
+            schema.addTables();
             return () -> {};
         }
         JournalEdit.finish(storage.journal());

@@ -52,6 +52,10 @@ public enum ClusterFeature {
     LOAD_REPORTS(4, "reports of the load and the stalled tasks of workers"),
     ALLOCATION(4, "pools, priorities of graphs and tasks with several slots"),
     WORKER_HEALTH(4, "retries on other workers"),
+    COORDINATOR_LEASES(4, "leases of coordinators"),
+    DATABASE_STORE(4, "results and code in the database"),
+    LOST_COMMITS(4, "resuming after lost commits"),
+    OUTBOX(4, "starts and signals in a transaction"),
     ;
 
     private final int version;
