@@ -84,7 +84,7 @@
     <hikaricp.version>4.0.3</hikaricp.version>
     <akka-management.version>1.4.0</akka-management.version>
     <akka-http.version>10.5.3</akka-http.version>
-    <postgresql.version>42.7.4</postgresql.version>
+    <postgresql.version>42.7.14</postgresql.version>
     <mariadb.version>3.5.6</mariadb.version>
     <xz.version>1.10</xz.version>
     <postgresql-server.version>16.6.0</postgresql-server.version>

@@ -3,7 +3,9 @@ package io.akkord.persistence.postgres;
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import io.akkord.api.internal.Redaction;
+import io.akkord.persistence.connection.Sessions;
 import io.akkord.persistence.store.JournalUnavailableException;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -108,9 +110,13 @@ public final class JournalPool implements AutoCloseable {
     /** Does the work on the calling thread. */
     public <T> T call(Work<T> work) throws SQLException {
         try (Connection connection = connection()) {
+            Runnable cancellation = Sessions.cancellation(connection);
             try {
                 return work.with(connection);
             } catch (SQLException e) {
+                if (e.getCause() instanceof SocketTimeoutException) {
+                    threads.execute(cancellation);
+                }
                 if (PostgresProblems.isReadOnly(e)) {
                     source.evictConnection(connection);
                     dropAll();

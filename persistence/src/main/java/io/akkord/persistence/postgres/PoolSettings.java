@@ -3,8 +3,12 @@ package io.akkord.persistence.postgres;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.util.DriverDataSource;
+import io.akkord.persistence.connection.Sessions;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,23 +22,13 @@ final class PoolSettings {
     /** Earlier releases read the pool's settings here. */
     private static final String LEGACY = "akka-persistence-jdbc.shared-databases.akkord.db";
 
-    /**
-     * The server keeps the plan of a prepared statement. Without these settings, a plan that was made while a table was
-     * small would go on scanning all of it. A scan that cannot be avoided gets a huge cost, which would trigger JIT
-     * compilation.
-     */
-    private static final String USE_INDEXES = "SET enable_seqscan = off; SET enable_bitmapscan = off; SET jit = off";
-
     private PoolSettings() {}
 
     static HikariConfig of(Config config) {
         Config pool = withLegacy(config);
         HikariConfig hikari = new HikariConfig();
         hikari.setPoolName("akkord-journal");
-        hikari.setDriverClassName(pool.getString("driver"));
-        hikari.setJdbcUrl(pool.getString("url"));
-        hikari.setUsername(pool.getString("user"));
-        hikari.setPassword(pool.getString("password"));
+        hikari.setDataSource(Sessions.preparing(driver(pool)));
         hikari.setMaximumPoolSize(pool.getInt("maxConnections"));
         hikari.setMinimumIdle(pool.getInt("minConnections"));
         hikari.setConnectionTimeout(pool.getDuration("connectionTimeout").toMillis());
@@ -44,17 +38,26 @@ final class PoolSettings {
         hikari.setMaxLifetime(pool.getDuration("maxLifetime").toMillis());
         // The pool must also start while the database is away.
         hikari.setInitializationFailTimeout(-1);
-        hikari.setConnectionInitSql(
-                String.join("; ", PostgresAccess.NOTICE_THE_DEAD, USE_INDEXES, pool.getString("connectionInitSql")));
+        hikari.setConnectionInitSql(pool.getString("connectionInitSql"));
+        return hikari;
+    }
+
+    private static DataSource driver(Config pool) {
+        Properties properties = new Properties();
         for (Map.Entry<String, ConfigValue> property :
                 pool.getConfig("properties").entrySet()) {
-            hikari.addDataSourceProperty(
+            properties.setProperty(
                     property.getKey(), property.getValue().unwrapped().toString());
         }
-        hikari.addDataSourceProperty(
+        properties.setProperty(
                 "connectTimeout",
                 Long.toString(pool.getDuration("connectTimeout").toSeconds()));
-        return hikari;
+        return new DriverDataSource(
+                pool.getString("url"),
+                pool.getString("driver"),
+                properties,
+                pool.getString("user"),
+                pool.getString("password"));
     }
 
     private static Config withLegacy(Config config) {

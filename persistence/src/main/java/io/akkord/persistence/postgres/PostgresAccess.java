@@ -1,10 +1,10 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.persistence.connection.Sessions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
@@ -27,13 +27,6 @@ public record PostgresAccess(String url, String user, String password, String sc
             Pattern.compile(URL_PREFIX + "(?://|//" + HOST + "(?:," + HOST + ")*/[^/]*|[^/:]*)");
     private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final Pattern PORT = Pattern.compile(":(\\d{5})[,/]");
-
-    /** So that the server soon notices a machine that is gone, whatever its own settings are, and forgets what it held. */
-    private static final String KEEP_ALIVE =
-            "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3";
-
-    /** As above, and a process that stands still in the middle of a change: its machine still answers for it. */
-    static final String NOTICE_THE_DEAD = KEEP_ALIVE + "; SET idle_in_transaction_session_timeout = '20s'";
 
     /** How long reaching the server may take unless told otherwise, seconds: a busy machine answers late. */
     private static final int CONNECT_SECONDS = 10;
@@ -78,15 +71,15 @@ public record PostgresAccess(String url, String user, String password, String sc
      *     once if the machine refuses, and within {@link #connectSeconds} if nobody answers
      */
     public Connection connect(String application) {
-        return connect(application, ANSWER_SECONDS, NOTICE_THE_DEAD);
+        return connect(application, ANSWER_SECONDS);
     }
 
     /** As {@link #connect(String)}, for reading much: an answer may take its time, and so may whoever reads. */
     public Connection connectPatiently(String application) {
-        return connect(application, 0, KEEP_ALIVE);
+        return connect(application, 0);
     }
 
-    private Connection connect(String application, int answerSeconds, String settings) {
+    private Connection connect(String application, int answerSeconds) {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("password", password);
@@ -97,20 +90,15 @@ public record PostgresAccess(String url, String user, String password, String sc
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("targetServerType", "primary");
         try {
-            return set(DriverManager.getConnection(url, properties), settings);
+            return Sessions.prepare(DriverManager.getConnection(url, properties), answerSeconds == 0);
         } catch (SQLException e) {
             throw PostgresProblems.explain(this, e);
         }
     }
 
-    private static Connection set(Connection connection, String settings) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(settings);
-            return connection;
-        } catch (SQLException e) {
-            connection.close();
-            throw e;
-        }
+    /** Asks whether a connection leads through a pooler, in any mode. Session locks and settings are not reliable then. */
+    public static boolean isPooled(Connection connection) throws SQLException {
+        return Sessions.isPooled(connection);
     }
 
     /** The address without options, which may hold secrets. */

@@ -44,7 +44,8 @@ public final class PostgresProblems {
     private static String reason(PostgresAccess access, SQLException cause) {
         String state = cause.getSQLState() == null ? "" : cause.getSQLState();
         String said = Redaction.message(firstLine(cause.getMessage()), access.url());
-        return switch (state) {
+        // PgBouncer reports all its errors as violations of the protocol.
+        return switch (state.equals("08P01") && said.contains("authentication failed") ? "28P01" : state) {
             case "28P01", "28000" -> "the server rejected the login of user " + access.user() + " (" + said + "); set "
                     + SETTINGS + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
             case "08004" -> "the server asks the user " + access.user() + " for a password, but none is set (" + said
@@ -57,7 +58,7 @@ public final class PostgresProblems {
             case "42P01", "3F000" -> missingSchema(access);
             case DUPLICATE -> "another process wrote to it concurrently (" + said + "); try again";
             case "57014", "55P03" -> "the server cancelled a statement (" + said
-                    + "); try again, or raise the user's statement_timeout and lock_timeout";
+                    + "); try again, and check for long locks and the user's statement_timeout and lock_timeout";
             case "53300" -> "the server has no connection left (" + said + "); raise its max_connections, or lower "
                     + SETTINGS + "connections";
             default -> isOutage(cause)

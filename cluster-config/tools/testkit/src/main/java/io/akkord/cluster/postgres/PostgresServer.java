@@ -80,6 +80,10 @@ public final class PostgresServer implements AutoCloseable {
         return new PostgresServer(false);
     }
 
+    int port() {
+        return port;
+    }
+
     /** Where its programs and its data are. */
     Path directory() {
         return files.root();
@@ -226,12 +230,12 @@ public final class PostgresServer implements AutoCloseable {
                 .toList();
         ServerProcess started =
                 ServerProcess.start(account.command(ServerProcess.endingWithThisJvm(command, files)), files);
-        started.awaitReady(() -> answers(at));
+        started.awaitReady("PostgreSQL", () -> answers(at, "postgres"));
         return started;
     }
 
-    private boolean answers(int at) {
-        try (Connection connection = connect(at, "postgres")) {
+    boolean answers(int at, String database) {
+        try (Connection connection = connect(at, database)) {
             return connection.isValid(1);
         } catch (SQLException e) {
             return false;

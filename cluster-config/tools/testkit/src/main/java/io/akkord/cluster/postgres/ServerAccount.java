@@ -8,6 +8,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,7 @@ final class ServerAccount {
     /** The command, to be run by the account. */
     List<String> command(List<String> command) {
         List<String> all = new ArrayList<>();
-        if (privileged && hasProgram("setpriv")) {
+        if (privileged && program("setpriv").isPresent()) {
             all.addAll(List.of("setpriv", "--reuid=" + NOBODY, "--clear-groups", "--inh-caps=-all"));
         } else if (privileged) {
             all.addAll(List.of("su", "-s", "/bin/sh", NOBODY, "-c", BECOME));
@@ -58,9 +59,11 @@ final class ServerAccount {
         }
     }
 
-    private static boolean hasProgram(String name) {
-        String path = System.getenv().getOrDefault("PATH", "");
+    static Optional<Path> program(String name) {
+        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         return Arrays.stream(path.split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 }

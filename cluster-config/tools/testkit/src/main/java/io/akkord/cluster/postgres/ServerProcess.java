@@ -83,12 +83,12 @@ final class ServerProcess {
         }
     }
 
-    void awaitReady(BooleanSupplier answers) {
+    void awaitReady(String name, BooleanSupplier answers) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
         while (!answers.getAsBoolean()) {
             if (hasEnded(LOOK_MILLIS, TimeUnit.MILLISECONDS) || System.nanoTime() - deadline > 0) {
                 stop();
-                throw failure("PostgreSQL did not start");
+                throw failure(name + " did not start");
             }
         }
     }

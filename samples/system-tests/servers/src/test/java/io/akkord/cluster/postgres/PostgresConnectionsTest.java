@@ -38,7 +38,7 @@ class PostgresConnectionsTest {
         return new JournalPool(config);
     }
 
-    private static String ask(Connection connection, String question) throws SQLException {
+    static String ask(Connection connection, String question) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(question)) {
             row.next();
