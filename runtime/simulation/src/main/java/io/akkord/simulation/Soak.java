@@ -7,6 +7,7 @@ import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.engine.SeededRun;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.VirtualTime;
+import io.akkord.simulation.membership.LeaseRun;
 import io.akkord.simulation.scenario.FaultSet;
 import io.akkord.simulation.scenario.Scenario;
 import io.akkord.simulation.sharing.RandomSharing;
@@ -65,6 +66,14 @@ public final class Soak {
         return new Soak(
                 (seed, given) -> new SharingRun(RandomSharing.of(seed), given),
                 seed -> "akkord simulate sharing --seed " + seed,
+                World.Options.ORDINARY);
+    }
+
+    /** Returns a soak of the coordinators' leases under partial failures. */
+    public static Soak leases() {
+        return new Soak(
+                (seed, given) -> new LeaseRun(seed, given.listener()),
+                seed -> "akkord simulate leases --seed " + seed,
                 World.Options.ORDINARY);
     }
 

@@ -13,8 +13,8 @@ import java.util.function.BiPredicate;
  * the first is among them. Where more are there than were configured, or nobody said how many there are, those that are there
  * count.
  *
- * <p>Costs time in proportion to 2 to the number of broken links, at most; a coordinator that nobody reaches costs one step for
- * each other.
+ * <p>The search either keeps a coordinator and drops all that it cannot reach, or drops it. That takes polynomial time for a clean
+ * partition, and exponential time in the number of unrelated broken links.
  */
 public final class CoordinatorVote {
 
@@ -42,21 +42,19 @@ public final class CoordinatorVote {
                 || (2 * staying.size() == all && voters.size() == all && staying.contains(voters.get(0)));
     }
 
-    /** Of a broken link only one end can stay. */
-    private static <N> List<N> largest(List<N> voters, BiPredicate<N, N> misses) {
+    /** Returns the largest group that is fully connected, whether or not it has a quorum. */
+    public static <N> List<N> largest(List<N> voters, BiPredicate<N, N> misses) {
         for (N one : voters) {
-            for (N other : voters) {
-                if (misses.test(one, other)) {
-                    return better(
-                            voters, largest(without(voters, one), misses), largest(without(voters, other), misses));
-                }
+            List<N> connected = voters.stream()
+                    .filter(other -> !misses.test(one, other) && !misses.test(other, one))
+                    .toList();
+            if (connected.size() < voters.size()) {
+                List<N> others =
+                        voters.stream().filter(other -> !other.equals(one)).toList();
+                return better(voters, largest(connected, misses), largest(others, misses));
             }
         }
         return voters;
-    }
-
-    private static <N> List<N> without(List<N> voters, N gone) {
-        return voters.stream().filter(each -> !each.equals(gone)).toList();
     }
 
     /** The larger one, or else that which has the first coordinator in which they differ. */

@@ -92,6 +92,10 @@ public enum Invariant {
     NO_SLOT_IDLES,
     /** A graph with a ready task is not passed over for a minute beyond its fair share by all workers that could run that task. */
     NO_GRAPH_STARVES,
+    /** All coordinators that serve are members of one cluster, and none is removed while it may still serve. */
+    ONE_CLUSTER,
+    /** A fault costs only the coordinator that it strikes, an outage of the database costs none, and all return afterwards. */
+    HEALTHY_COORDINATORS_SERVE,
     /** The core throws nothing and is only told what can be. */
     NO_ERROR
 }

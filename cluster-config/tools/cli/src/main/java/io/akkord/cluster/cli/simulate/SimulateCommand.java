@@ -25,6 +25,7 @@ public final class SimulateCommand implements Runnable {
         return CommandGroup.of(new SimulateCommand())
                 .add("soak", () -> new SimulateSoakCommand(context))
                 .add("sharing", () -> new SimulateSharingCommand(context))
+                .add("leases", () -> new SimulateLeasesCommand(context))
                 .add("exhaustive", () -> new SimulateExhaustiveCommand(context))
                 .add("mutants", () -> new SimulateMutantsCommand(context))
                 .add("run", () -> new SimulateRunCommand(context))
