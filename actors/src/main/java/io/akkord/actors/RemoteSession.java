@@ -44,10 +44,18 @@ public final class RemoteSession {
             List<String> coordinators,
             Handshake handshake,
             Optional<Supplier<Pass>> pass) {
+        return GatewaySession.outside(system, paths(system, cluster, coordinators), handshake, pass);
+    }
+
+    /** Lets a session from {@link #connect} continue through other coordinators. */
+    public static void redirect(ActorSystem<?> system, ClusterSession session, List<String> coordinators) {
+        ((GatewaySession) session).redirect(paths(system, system.name(), coordinators));
+    }
+
+    private static List<String> paths(ActorSystem<?> system, String cluster, List<String> coordinators) {
         String gateway = Addresses.gateway(VersionAnnouncement.own(system).protocol());
-        List<String> paths = coordinators.stream()
+        return coordinators.stream()
                 .map(address -> "akka://" + cluster + "@" + address + "/system/" + gateway)
                 .toList();
-        return GatewaySession.outside(system, paths, handshake, pass);
     }
 }

@@ -21,6 +21,7 @@ import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.persistence.schema.CoordinationEventSchema;
+import io.akkord.persistence.store.LeaseFence;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -174,6 +175,9 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
     }
 
     private void reply(Arbiter.Ruling ruling) {
+        if (!LeaseFence.of(context.getSystem()).isOpen()) {
+            return;
+        }
         ruling.replies().forEach((owner, reply) -> Objects.requireNonNull(addresses.get(owner))
                 .tell(new ClientReply.Coordinated(reply)));
     }

@@ -65,14 +65,14 @@ final class ActorGateways implements Gateways {
     }
 
     /**
-     * Whether they lead to the only coordinator, which this program runs for itself. A server's own session does not count,
+     * Whether they lead to a coordinator that this program runs for itself. A server's own session does not count,
      * because it asks for other programs, which must get an answer in time.
      */
     boolean isOwnAndRunning() {
         return ClusterVersions.get(system).isCoordinator()
                 && !system.whenTerminated().isCompleted()
                 && all.stream().allMatch(ref -> ref.path().address().hasLocalScope())
-                && (isAlone() || (isInProgram() && coordinators().size() == 1));
+                && (isAlone() || isInProgram());
     }
 
     private boolean isInProgram() {

@@ -32,7 +32,6 @@ import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -118,11 +117,9 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
      */
     public static ClusterSession outside(
             ActorSystem<?> system, List<String> paths, Handshake handshake, Optional<Supplier<Pass>> pass) {
-        ActorRefResolver resolver = ActorRefResolver.get(system);
-        List<ActorRef<GatewayCommand>> gateways = new ArrayList<>();
-        paths.forEach(path -> gateways.add(resolver.resolveActorRef(path)));
+
         DirectConnections.get(system).listen(handshake);
-        ActorGatewayClient client = new ActorGatewayClient(system, gateways, PATIENCE, pass);
+        ActorGatewayClient client = new ActorGatewayClient(system, resolve(system, paths), PATIENCE, pass);
         GatewaySession session = new GatewaySession(new Clients(client, client), handshake, () -> false);
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
@@ -130,6 +127,17 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
             session.encoders = atMost -> session.encoder(owned, atMost);
         }
         return session;
+    }
+
+    private static List<ActorRef<GatewayCommand>> resolve(ActorSystem<?> system, List<String> paths) {
+        return paths.stream()
+                .map(ActorRefResolver.get(system)::<GatewayCommand>resolveActorRef)
+                .toList();
+    }
+
+    /** Lets a session from outside the cluster continue through other gateways. */
+    public void redirect(List<String> paths) {
+        gateway.moveTo(gateway.system(), resolve(gateway.system(), paths));
     }
 
     /** For a task of this node, in its thread: values and graphs have the classes of its own graph. Not to be closed. */

@@ -23,6 +23,7 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.core.time.Timers;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFiles;
+import io.akkord.persistence.store.LeaseFence;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -207,6 +208,11 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
             if ((long) subscribers.size() * roster.workers().size() <= MOST_NOTIFIED_PAIRS) {
                 subscribers.forEach(subscriber -> subscriber.tell(roster));
             }
+        }
+
+        @Override
+        public boolean isFenced() {
+            return !LeaseFence.of(getContext().getSystem()).isOpen();
         }
 
         @Override

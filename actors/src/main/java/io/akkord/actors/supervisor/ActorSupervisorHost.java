@@ -42,6 +42,7 @@ import io.akkord.execution.checkpoint.GivenValues;
 import io.akkord.execution.checkpoint.StoredGraphFiles;
 import io.akkord.execution.log.CoreLog;
 import io.akkord.execution.trace.GraphSpans;
+import io.akkord.persistence.store.LeaseFence;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -219,7 +220,9 @@ final class ActorSupervisorHost implements SupervisorHost {
 
     @Override
     public void reply(Recipient<ClientReply> client, ClientReply reply) {
-        connections.send(client, reply);
+        if (LeaseFence.of(context.getSystem()).isOpen()) {
+            connections.send(client, reply);
+        }
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
-import io.akkord.persistence.postgres.FoundingLock;
+import io.akkord.persistence.lease.JournalLease;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
@@ -50,7 +50,7 @@ public final class PostgresEdit implements HistoryEdit {
             "DELETE FROM %1$s.snapshot WHERE persistence_id = ? AND sequence_number > ?");
 
     private final PostgresAccess access;
-    private final FoundingLock right;
+    private final JournalLease right;
     private final GraphJournal histories;
     private final Set<String> dropped = new TreeSet<>();
     private final Map<String, Series<JournalEntry>> put = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class PostgresEdit implements HistoryEdit {
 
     private boolean derivesAllStates;
 
-    private PostgresEdit(PostgresAccess access, FoundingLock right) {
+    private PostgresEdit(PostgresAccess access, JournalLease right) {
         this.access = access;
         this.right = right;
         this.histories = GraphJournal.open(access);
@@ -75,24 +75,16 @@ public final class PostgresEdit implements HistoryEdit {
      */
     public static PostgresEdit open(PostgresAccess access) {
         new PostgresSchema(access).check(NAME);
-        FoundingLock right = new FoundingLock(access, NAME);
+        JournalLease right = JournalLease.acquire(
+                access,
+                NAME,
+                "Coordinators prune automatically according to akkord.journal.keep-graphs and keep-for; for any other change, stop them first");
         try {
-            requireUnused(access, right);
+
             return new PostgresEdit(access, right);
         } catch (RuntimeException e) {
             right.close();
             throw e;
-        }
-    }
-
-    private static void requireUnused(PostgresAccess access, FoundingLock right) {
-        if (!right.tryFound()) {
-            String holders = right.holders().orElse("somebody");
-            throw new JournalOpenElsewhereException(
-                    "the journal " + access + " is in use by " + holders
-                            + ". Coordinators prune automatically according to akkord.journal.keep-graphs and"
-                            + " keep-for; for any other change, stop them first",
-                    holders);
         }
     }
 
@@ -133,10 +125,6 @@ public final class PostgresEdit implements HistoryEdit {
 
     @Override
     public void apply() {
-        if (!right.tryFound()) {
-            throw new JournalUnavailableException("the connection to the journal " + access
-                    + " was lost while it was read, and others may have changed it since; try again");
-        }
         write();
         results.forEach(StoredResults::delete);
     }
@@ -157,6 +145,7 @@ public final class PostgresEdit implements HistoryEdit {
             }
             changeIndex(connection);
             deleteSuperseded(connection);
+            right.requireUntilCommit(connection);
             connection.commit();
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
@@ -256,7 +245,7 @@ public final class PostgresEdit implements HistoryEdit {
 
     @Override
     public void close() {
-        try (FoundingLock held = right) {
+        try (JournalLease held = right) {
             histories.close();
         }
     }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables that version 4 adds to a schema. Older releases ignore them, so they can be created before an upgrade. */
-record AddedTables(String schema) {
+public record AddedTables(String schema) {
 
     private static final String SCRIPT = Stream.of("leases.sql", "results.sql", "timelines.sql", "outbox.sql")
             .map(PostgresSchema::script)
@@ -33,7 +33,7 @@ record AddedTables(String schema) {
     }
 
     /** Returns the tables that are missing, or that this user may not read and write. */
-    List<String> unusable(Connection connection) throws SQLException {
+    public List<String> unusable(Connection connection) throws SQLException {
         List<String> writable = new IndexTables(schema).query(connection, WRITABLE, row -> row.getString(1));
         return NAMES.stream().filter(name -> !writable.contains(name)).toList();
     }

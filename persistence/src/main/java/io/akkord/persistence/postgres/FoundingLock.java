@@ -10,14 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may found a cluster over a shared journal, so that there is never a second one. It is an advisory lock of
- * the database, which all coordinators share while they are members, and which a founder needs exclusively. A
- * coordinator that is cut off from the others so waits, however long it takes, instead of founding a cluster of its
- * own; and when all have died, in whatever order they come back, one founds and the others join it.
+ * The advisory lock by which older releases prevent a second cluster. Members share it, and a founder needs it exclusively. It
+ * is held beside the lease until the cluster's version is raised.
  *
- * <p>The lock belongs to a connection, and the server gives it up when that ends: at once when the process dies, within
- * seconds when its machine does. A lost connection is made anew by the next {@link #hold}. Safe for use by several
- * threads.
+ * <p>The server releases the lock when its connection ends, and the next {@link #hold} takes it again. This class is thread-safe.
  */
 public final class FoundingLock implements AutoCloseable {
 
@@ -38,7 +34,7 @@ public final class FoundingLock implements AutoCloseable {
      */
     public FoundingLock(PostgresAccess access, String node) {
         this.access = access;
-        this.application = "akkord coordinator " + node;
+        this.application = "akkord " + node;
     }
 
     /** Tries to get the right to found: true if no coordinator of this journal is a member of a cluster now. */

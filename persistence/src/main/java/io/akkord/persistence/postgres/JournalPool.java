@@ -5,6 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.akkord.api.internal.Redaction;
 import io.akkord.persistence.connection.Sessions;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.LeaseFence;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +18,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +36,7 @@ public final class JournalPool implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalPool.class);
     private static final int MAX_WAITING = 10_000;
+    private static final long LEASE_POLL_MILLIS = 20;
 
     /** Something to do with a connection. */
     public interface Work<T> {
@@ -52,11 +57,22 @@ public final class JournalPool implements AutoCloseable {
             });
 
     private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final AtomicLong connectFailures = new AtomicLong();
+    private volatile BooleanSupplier hasLease = () -> true;
     private int running;
 
     /** @param config all settings of a coordinator */
     public JournalPool(Config config) {
         this.source = new HikariDataSource(PoolSettings.of(config));
+    }
+
+    void fenceBy(LeaseFence fence) {
+        hasLease = fence::isOpen;
+    }
+
+    /** Counts the times that no connection could be opened. */
+    public long connectFailures() {
+        return connectFailures.get();
     }
 
     int size() {
@@ -132,11 +148,24 @@ public final class JournalPool implements AutoCloseable {
             throw new RejectedExecutionException("the journal is closed, because its actor system has stopped");
         }
         try {
-            return borrow();
+            return underLease(borrow());
         } catch (SQLException e) {
+            connectFailures.incrementAndGet();
             SQLException cause = PostgresProblems.redacted(e, Redaction::message);
             throw new JournalUnavailableException("no database connection is available: " + cause.getMessage(), cause);
         }
+    }
+
+    /** After an outage, a coordinator that may have been replaced must not take its graphs back from its successor. */
+    private Connection underLease(Connection connection) throws SQLException {
+        for (long waited = 0; !hasLease.getAsBoolean(); waited += LEASE_POLL_MILLIS) {
+            if (waited > source.getConnectionTimeout() || source.isClosed()) {
+                connection.close();
+                throw new SQLTransientConnectionException(LeaseFence.CLOSED);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LEASE_POLL_MILLIS));
+        }
+        return connection;
     }
 
     /** Each dead connection takes a part of the time that there is; the second try finds none. */

@@ -5,6 +5,7 @@ import io.akkord.persistence.connection.Sessions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
@@ -71,21 +72,27 @@ public record PostgresAccess(String url, String user, String password, String sc
      *     once if the machine refuses, and within {@link #connectSeconds} if nobody answers
      */
     public Connection connect(String application) {
-        return connect(application, ANSWER_SECONDS);
+        return connect(application, connectSeconds, ANSWER_SECONDS);
+    }
+
+    /** As {@link #connect(String)}, for a caller that must try again soon. An answer may take the timeout, and reaching a server half of it. */
+    public Connection connect(String application, Duration timeout) {
+        int seconds = (int) Math.max(2, timeout.toSeconds());
+        return connect(application, Math.min(connectSeconds, seconds / 2), seconds);
     }
 
     /** As {@link #connect(String)}, for reading much: an answer may take its time, and so may whoever reads. */
     public Connection connectPatiently(String application) {
-        return connect(application, 0);
+        return connect(application, connectSeconds, 0);
     }
 
-    private Connection connect(String application, int answerSeconds) {
+    private Connection connect(String application, int reachSeconds, int answerSeconds) {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("password", password);
         properties.setProperty("ApplicationName", application);
-        properties.setProperty("connectTimeout", Integer.toString(connectSeconds));
-        properties.setProperty("loginTimeout", Integer.toString(connectSeconds + ANSWER_SECONDS));
+        properties.setProperty("connectTimeout", Integer.toString(reachSeconds));
+        properties.setProperty("loginTimeout", Integer.toString(reachSeconds + ANSWER_SECONDS));
         properties.setProperty("socketTimeout", Integer.toString(answerSeconds));
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("targetServerType", "primary");

@@ -7,6 +7,7 @@ import akka.actor.Extension;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.LeaseFence;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +44,7 @@ public final class PostgresDatabase implements Extension {
     private PostgresDatabase(ExtendedActorSystem system) {
         Config config = system.settings().config();
         this.pool = new JournalPool(config);
+        pool.fenceBy(LeaseFence.of(system));
         this.tables = new IndexTables(config.getString(config.hasPath(LEGACY_SCHEMA) ? LEGACY_SCHEMA : SCHEMA));
         this.events = new EventTable(pool, tables, SerializationExtension.get(system));
         this.commits = new GroupCommit(pool, new ChainedInsert(tables));

@@ -99,6 +99,20 @@ public final class PostgresSchema implements StoredVersion {
         }
     }
 
+    /** Creates the tables unless the schema has a journal, which needs no right to create anything. */
+    public void createIfMissing() {
+        try (Connection connection = access.connect("akkord create-schema")) {
+            if (new IndexTables(access.schema())
+                    .query(connection, "SELECT to_regclass('%s.journal_schema') IS NULL", row -> row.getBoolean(1))
+                    .get(0)) {
+                LOG.info("creating the journal {}", access);
+                create();
+            }
+        } catch (SQLException e) {
+            throw PostgresProblems.explain(access, e);
+        }
+    }
+
     /**
      * Finds out whether a coordinator can start on this journal: the server answers and lets the user in, the tables are
      * there, of the right version, and can be written. Takes at most a few seconds.

@@ -85,6 +85,9 @@ public final class IgnoredSettings {
 
     /** An option such as --slots is given for this very process, and so is all that a command gets by --set. */
     private void otherRoles(NodePlan plan, Use use) {
+        if (plan.discoversInDatabase() && !plan.is(Role.COORDINATOR)) {
+            origins.keySet().removeIf(within("journal.postgresql"));
+        }
         for (SettingReaders readers : SettingReaders.values()) {
             if (!readers.include(plan, use)) {
                 Predicate<String> isTheirs = path -> SettingReaders.of(path).equals(Optional.of(readers));
@@ -161,6 +164,9 @@ public final class IgnoredSettings {
     }
 
     private void network(NodePlan plan, Use use) {
+        if (plan.discoversInDatabase()) {
+            warn("the leases in the database say which coordinators there are", "discovery.coordinators");
+        }
         if (plan.discovers()) {
             warn("akkord.discovery.method finds the coordinators", "cluster");
         } else {

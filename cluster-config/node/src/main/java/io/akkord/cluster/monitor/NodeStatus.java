@@ -5,6 +5,7 @@ import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.Results;
+import io.akkord.persistence.store.LeaseFence;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeStatus {
     /** What runs on one actor system. */
-    public record Incarnation(NodeRuntime runtime, Statistics statistics) {}
+    public record Incarnation(NodeRuntime runtime, Statistics statistics, LeaseFence fence) {}
 
     private volatile boolean watched;
     private volatile @Nullable WorkerHost host;
@@ -40,7 +41,7 @@ public final class NodeStatus {
         Statistics statistics = Statistics.get(system);
         statistics.keep();
         NodeRuntime runtime = start.get();
-        life = new Incarnation(runtime, statistics);
+        life = new Incarnation(runtime, statistics, LeaseFence.of(system));
         return runtime;
     }
 

@@ -132,19 +132,21 @@ final class ActorSystems {
         return config.withValue(key, ConfigValueFactory.fromAnyRef(false));
     }
 
-    /** Joins the coordinators of the plan, or starts a cluster, unless {@link Founding} does. */
+    /** Joins the coordinators of the plan, or starts a cluster, unless a lease decides that. */
     static MembershipWatch join(ActorSystem<?> system, NodePlan plan) {
         if (plan.isAlone()) {
-            return MembershipWatch.alone(Founding.isFor(plan));
+            return MembershipWatch.alone(plan.needsLease());
         }
         MembershipWatch watch = MembershipWatch.start(system);
-        requestMembership(system, plan);
+        if (!plan.needsLease()) {
+            requestMembership(system, plan);
+        }
         return watch;
     }
 
     static void requestMembership(ActorSystem<?> system, NodePlan plan) {
         Cluster cluster = cluster(system);
-        if (!plan.joinsOthers() && !Founding.isFor(plan)) {
+        if (!plan.joinsOthers() && !plan.needsLease()) {
             cluster.join(cluster.selfAddress());
         } else if (!plan.join().isEmpty()) {
             join(system, plan.join());
@@ -153,11 +155,10 @@ final class ActorSystems {
 
     /** Tries these coordinators until one answers, in place of those that were tried before. */
     static void join(ActorSystem<?> system, List<HostPort> coordinators) {
-        String protocol = system.address().protocol();
+
         cluster(system)
-                .joinSeedNodes(coordinators.stream()
-                        .map(at -> new Address(protocol, system.name(), at.host(), at.port()))
-                        .toList());
+                .joinSeedNodes(
+                        coordinators.stream().map(at -> address(system, at)).toList());
     }
 
     /** Runs a hook when the JVM ends, before Akka closes its connections; unless the program ends things in its own order. */
@@ -171,6 +172,10 @@ final class ActorSystems {
     /** The address by which other nodes reach this one. */
     static HostPort address(ActorSystem<?> system) {
         return address(system.address());
+    }
+
+    static Address address(ActorSystem<?> system, HostPort node) {
+        return new Address(system.address().protocol(), system.name(), node.host(), node.port());
     }
 
     static HostPort address(Address address) {

@@ -2,7 +2,9 @@ package io.akkord.cluster.node;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import com.typesafe.config.Config;
+import io.akkord.actors.RemoteSession;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
@@ -22,15 +24,19 @@ import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.log.Notice;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Connects a program to a running cluster without making the program a cluster member. The client runs its own actor
  * system until it is closed.
  */
 public final class ClusterClient implements ClusterAccess {
+
+    private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(10);
 
     private final ActorSystem<?> system;
     private final ClusterAccess access;
@@ -66,13 +72,43 @@ public final class ClusterClient implements ClusterAccess {
             if (!own.isLoopbackAddress() || !visit.wasGreeted()) {
                 DaemonThreads.start("akkord-check", () -> explainSilence(system, visit));
             }
-            return new ClusterClient(
+            ClusterClient client = new ClusterClient(
                     system,
                     SessionAccess.connect(
                             system, addresses, plan.settings().transfer().handshake()));
+            if (coordinators.isEmpty() && plan.discovers()) {
+                client.followDiscovery(plan, addresses);
+            }
+            return client;
         } catch (RuntimeException e) {
             ActorSystems.abandon(system);
             throw e;
+        }
+    }
+
+    /** A rolling deploy gives every coordinator a new address. */
+    private void followDiscovery(NodePlan plan, List<HostPort> known) {
+        AtomicReference<List<HostPort>> latest = new AtomicReference<>(known);
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        DISCOVERY_INTERVAL,
+                        DISCOVERY_INTERVAL,
+                        () -> latest.updateAndGet(before -> rediscover(plan, before)),
+                        system.dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+
+    private List<HostPort> rediscover(NodePlan plan, List<HostPort> known) {
+        try {
+            List<HostPort> found = SettingsReader.cluster(plan.config());
+            if (!found.equals(known)) {
+                RemoteSession.redirect(
+                        system,
+                        (ClusterSession) session(),
+                        found.stream().map(HostPort::toString).toList());
+            }
+            return found;
+        } catch (ClusterUnavailableException unknown) {
+            return known;
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import scala.Option;
 import scala.collection.immutable.Set;
 import scala.jdk.javaapi.CollectionConverters;
@@ -24,12 +25,17 @@ final class CoordinatorStrategy extends DowningStrategy {
 
     private final UniqueAddress self;
     private final int configured;
+    private final BooleanSupplier leasesDecide;
 
-    /** @param configured coordinators that there should be; 0 if nobody said */
-    CoordinatorStrategy(String dataCentre, UniqueAddress self, int configured) {
+    /**
+     * @param configured coordinators that there should be; 0 if nobody said
+     * @param leasesDecide whether coordinators are removed by their leases instead of the vote
+     */
+    CoordinatorStrategy(String dataCentre, UniqueAddress self, int configured, BooleanSupplier leasesDecide) {
         super(dataCentre, self);
         this.self = self;
         this.configured = configured;
+        this.leasesDecide = leasesDecide;
     }
 
     @Override
@@ -56,7 +62,8 @@ final class CoordinatorStrategy extends DowningStrategy {
 
     private Collection<UniqueAddress> out() {
         List<UniqueAddress> voters = addresses(membersWithRole());
-        List<UniqueAddress> staying = CoordinatorVote.staying(voters, this::misses, configured);
+        List<UniqueAddress> staying =
+                leasesDecide.getAsBoolean() ? voters : CoordinatorVote.staying(voters, this::misses, configured);
         Collection<UniqueAddress> out = new HashSet<>(voters);
         out.removeAll(staying);
         List<UniqueAddress> others = new ArrayList<>(addresses(members()));

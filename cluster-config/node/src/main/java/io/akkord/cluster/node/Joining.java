@@ -104,11 +104,13 @@ final class Joining {
             List<HostPort> found = plan.coordinators();
             if (!found.isEmpty() && !found.equals(tried) && !over.isDone()) {
                 coordinators = found;
-                ActorSystems.join(system, found);
+                if (!plan.needsLease()) {
+                    ActorSystems.join(system, found);
+                }
             }
             return found;
         } catch (ClusterUnavailableException e) {
-            if (!over.isDone()) {
+            if (!over.isDone() && !(plan.needsLease() && plan.discoversInDatabase())) {
                 say(Check.DISCOVERY.failed(String.valueOf(e.getMessage())));
             }
             return List.of();

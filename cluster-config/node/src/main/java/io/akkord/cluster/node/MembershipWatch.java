@@ -39,10 +39,10 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
     /** A worker notices the loss of its coordinators by its leases, and a coordinator by the vote. */
     private static final Duration AS_OTHER_MEMBER = Duration.ofSeconds(5);
 
-    /** Of a node that is in no cluster. With a shared journal, {@link Founding} reports when it gains and loses the lock. */
-    static MembershipWatch alone(boolean needsLock) {
+    /** Of a node that is in no cluster. With a shared journal, it is up once it has its lease. */
+    static MembershipWatch alone(boolean needsLease) {
         return new MembershipWatch(
-                needsLock ? new CompletableFuture<>() : CompletableFuture.completedFuture(null),
+                needsLease ? new CompletableFuture<>() : CompletableFuture.completedFuture(null),
                 new CompletableFuture<>());
     }
 

@@ -2,6 +2,7 @@ package io.akkord.cluster.node;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.membership.Members;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.AkkordException;
@@ -10,6 +11,7 @@ import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.Units;
 import io.akkord.execution.clock.AwakeClock;
+import io.akkord.persistence.lease.JournalLease;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,19 +38,20 @@ final class NodeLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
     private static final int RENEWALS_A_MINUTE = 20;
     private static final long PAUSE_MILLIS = 500;
+    private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     /**
      * One actor system with what runs on it.
      *
      * @param exitHook ends the node when the JVM ends; Akka keeps the connections open until it has run
-     * @param founding of a coordinator with a shared journal
+     * @param lease of a coordinator with a shared journal
      */
     private record Incarnation(
             ActorSystem<?> system,
             NodeActors.Running running,
             CompletableFuture<Void> cutOff,
             Cancellable exitHook,
-            Optional<Founding> founding) {
+            Optional<JournalLease> lease) {
 
         /** Completes when this life is over: without a coordinator, or ended by the cluster. */
         CompletableFuture<Object> over() {
@@ -200,15 +203,11 @@ final class NodeLifecycle {
     }
 
     private String lost(Incarnation now) {
-        if (plan.isAlone() && now.cutOff().isDone()) {
-            return "another node took the journal's lock while this program had no connection to the database; the"
-                    + " session stops its graphs and continues when the journal is free again";
-        }
-        return plan.is(Role.COORDINATOR) && plan.joinsOthers()
-                ? "this coordinator cannot reach most of the others, or they have removed it, so they take"
-                        + " over its graphs. It"
-                        + " stops, starts a new actor system, and joins them again as soon as they answer"
-                : "the node lost its cluster; it starts a new actor system and joins again";
+        return now.lease()
+                .map(lease ->
+                        "this coordinator gives up its graphs: " + lease.lost().getNow("it has lost its cluster")
+                                + ". It continues as soon as it gets a new lease")
+                .orElse("the node lost its cluster; it starts a new actor system and joins again");
     }
 
     private synchronized void renew() {
@@ -218,8 +217,8 @@ final class NodeLifecycle {
         old.exitHook().cancel();
         old.running().close();
         ActorSystems.abandon(old.system());
-        old.founding().ifPresent(Founding::close);
-        life = begin(deadline());
+        old.lease().ifPresent(JournalLease::close);
+        life = begin(plan.needsLease() ? AwakeClock.nanoTime() + FOR_EVER.toNanos() : deadline());
     }
 
     /** Tries until the deadline: a fixed port may still be taken by the system before. */
@@ -238,36 +237,64 @@ final class NodeLifecycle {
     }
 
     private Incarnation beginOnce(ActorSystem<Void> system, long deadline) {
-        Optional<Founding> founding = Optional.empty();
+        Optional<Incarnation> joined = join(system, deadline);
+        while (joined.isEmpty()) {
+            joined = join(ActorSystems.create(plan), deadline);
+        }
+        return joined.get();
+    }
+
+    /** Returns nothing if the system was cut off while it joined, for example because the last member has left. */
+    private Optional<Incarnation> join(ActorSystem<Void> system, long deadline) {
+        Optional<JournalLease> lease = Optional.empty();
         try {
             joining.introduce(system);
             MembershipWatch membership = ActorSystems.join(system, plan);
-            if (Founding.isFor(plan)) {
-                founding = Optional.of(Founding.begin(system, plan, membership));
-            }
             CompletableFuture<Void> up = membership.up();
-            CompletableFuture<?> shutOut = joining.watch(system, up);
-            CompletableFuture<?> refused = founding.map(Founding::refused).orElseGet(CompletableFuture::new);
+            CompletableFuture<?> refused = joining.watch(system, up);
+            if (plan.needsLease()) {
+                lease = Optional.of(startLease(system, membership, refused));
+            }
             waitFor(
                     CompletableFuture.anyOf(
                             up,
                             closing,
                             refused,
-                            shutOut,
+                            membership.cutOff(),
                             system.getWhenTerminated().toCompletableFuture()),
                     deadline);
+            if (!up.isDone() && membership.cutOff().isDone()) {
+                ActorSystems.abandon(system);
+                lease.ifPresent(JournalLease::close);
+                return Optional.empty();
+            }
             if (!up.isDone()) {
                 throw new NodeStartException("the actor system ended while it joined " + joining.coordinators(), null);
             }
-            founding.ifPresent(Founding::member);
+
             joining.joined(system);
             NodeActors.Running running = startActors(system);
-            return new Incarnation(system, running, membership.cutOff(), ActorSystems.atExit(system, close), founding);
+            return Optional.of(
+                    new Incarnation(system, running, membership.cutOff(), ActorSystems.atExit(system, close), lease));
         } catch (RuntimeException e) {
             ActorSystems.abandon(system);
-            founding.ifPresent(Founding::close);
+            lease.ifPresent(JournalLease::close);
             throw e;
         }
+    }
+
+    /** A node that has been running is never refused, because its program could not start it again. */
+    private JournalLease startLease(ActorSystem<?> system, MembershipWatch membership, CompletableFuture<?> refused) {
+        JournalLease lease = CoordinatorPeers.startLease(system, plan, membership.up(), joining);
+        lease.lost().minimalCompletionStage().thenRun(() -> membership.cutOff().complete(null));
+        lease.refused().thenAccept(refusal -> {
+            if (latest == null) {
+                refused.completeExceptionally(new NodeStartException(String.valueOf(refusal.getMessage()), null));
+            } else {
+                LOG.warn("{}", refusal.getMessage());
+            }
+        });
+        return lease;
     }
 
     /** The cluster may have put the node out again meanwhile, which ends the actor system. */
@@ -286,7 +313,10 @@ final class NodeLifecycle {
     private void end(Incarnation old) {
         old.exitHook().cancel();
         old.running().endCalls().toCompletableFuture().join();
-        boolean alone = plan.is(Role.COORDINATOR) && !plan.joinsOthers();
+        boolean alone = plan.is(Role.COORDINATOR)
+                && (!plan.joinsOthers()
+                        || (plan.discoversInDatabase()
+                                && Members.all(old.system()).size() <= 1));
         if (!alone) {
             drain(old.running());
         }
@@ -297,7 +327,7 @@ final class NodeLifecycle {
         } else {
             ActorSystems.leave(old.system());
         }
-        old.founding().ifPresent(Founding::close);
+        old.lease().ifPresent(JournalLease::close);
     }
 
     /** Lets running tasks end, and others take what only this worker has. */

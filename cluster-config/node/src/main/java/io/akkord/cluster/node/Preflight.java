@@ -143,6 +143,9 @@ final class Preflight {
     private static Runnable reserveJournal(NodePlan plan, Storage storage) {
         if (plan.database().isPresent()) {
             PostgresSchema schema = new PostgresSchema(plan.database().get());
+            if (plan.discoversInDatabase()) {
+                schema.createIfMissing();
+            }
             schema.check("akkord preflight");
             schema.addTables();
             return () -> {};

@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
+import io.akkord.persistence.lease.JournalLease;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,22 @@ final class SystemMembership {
         if (!joinsLater && (isWholeCluster(plan) || isSet(config, "akkord.join"))) {
             ActorSystems.requestMembership(system, plan);
         }
+        if (plan.needsLease()) {
+            holdLease(system, plan, up);
+        }
         return new SystemMembership(system, up, joinsLater);
+    }
+
+    /** An application's actor system cannot be replaced, so it leaves the cluster when it loses its lease. */
+    private static void holdLease(ActorSystem<?> system, NodePlan plan, CompletableFuture<Void> up) {
+        JournalLease lease = CoordinatorPeers.startLease(system, plan, up, null);
+        system.classicSystem().registerOnTermination((Runnable) lease::close);
+        lease.lost().minimalCompletionStage().thenAccept(reason -> {
+            if (!ActorSystems.cluster(system).isTerminated()) {
+                system.log().warn("this coordinator leaves the cluster: {}", reason);
+                ActorSystems.cluster(system).down(system.address());
+            }
+        });
     }
 
     /** Others learn what node this is, and it compares its checkpoint store with theirs when it is a member. */

@@ -2,8 +2,11 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.discovery.DatabaseDiscovery;
+import io.akkord.cluster.discovery.Discovery;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.store.JournalBackend;
+import java.util.List;
 import java.util.Optional;
 
 /** How to reach the database of the journal, as {@code akkord.journal.postgresql} says. */
@@ -26,6 +29,12 @@ public final class DatabaseSettings {
         return JournalBackend.of(checked.choice(SettingTable.JOURNAL_BACKEND)).isShared()
                 ? Optional.of(read(checked))
                 : Optional.empty();
+    }
+
+    static Discovery discovery(Config config) {
+        return new DatabaseDiscovery(read(config), () -> SettingsReader.tls(config)
+                .map(files -> files.get().names())
+                .orElse(List.of()));
     }
 
     static PostgresAccess read(CheckedConfig checked) {

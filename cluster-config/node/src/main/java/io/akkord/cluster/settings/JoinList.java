@@ -15,7 +15,7 @@ final class JoinList {
     }
 
     /** Nobody is known before discovery is asked. */
-    List<HostPort> withDiscovery(int coordinators, boolean hasOwnJournal) {
+    List<HostPort> withDiscovery(boolean hasOwnJournal) {
         if (!join.isEmpty()) {
             throw new SettingsException(said + ", but akkord.discovery.method finds the coordinators; set only one");
         }
@@ -23,11 +23,6 @@ final class JoinList {
             throw new SettingsException(
                     "akkord.discovery.method is set on a coordinator with the LevelDB journal, which"
                             + " belongs to it alone. Keep the journal in a database: profile postgresql");
-        }
-        if (coordinators == 2) {
-            throw new SettingsException(
-                    "akkord.discovery.coordinators is 2, so the failure of one coordinator would stop"
-                            + " both. Start one, or three");
         }
         return join;
     }
@@ -43,20 +38,10 @@ final class JoinList {
         return join;
     }
 
-    /**
-     * With two coordinators neither could tell the other's death from a cut network, so one death would stop both. One that is not
-     * in the list would count a majority of too few.
-     */
+    /** Until the cluster's version is raised, a coordinator that is not in the list would count a majority of too few. */
     List<HostPort> without(HostPort self) {
         List<HostPort> others =
                 join.stream().filter(at -> !at.equals(self)).distinct().toList();
-        if (others.size() == 1) {
-            throw new SettingsException(said + ", which with " + self
-                    + " makes two coordinators. Two are less available than one: neither can tell"
-                    + " whether the other died or the network is partitioned, so the failure of one stops"
-                    + " both. Start one, or"
-                    + " three, and give each the same akkord.join with all of them");
-        }
         if (!join.isEmpty() && self.port() != 0 && !join.contains(self)) {
             throw new SettingsException(said + ", without this coordinator, " + self
                     + ": the others would not count it when they vote. Give each coordinator the same list of all of"

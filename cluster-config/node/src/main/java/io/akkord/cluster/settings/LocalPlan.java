@@ -2,6 +2,9 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.SettingsException;
+import io.akkord.execution.handshake.SecretHandshake;
+import io.akkord.execution.log.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +19,56 @@ public final class LocalPlan {
 
     public LocalPlan(Config given) {
         this.given = given;
-        this.local = ConfigLayers.forProfile(given, "local");
+        this.local = layers(given);
         this.checked = new CheckedConfig(local);
+    }
+
+    /** A service with a shared journal is a replica by default, and a replica resumes the graphs of the others. */
+    private static Config layers(Config given) {
+        Config plain = ConfigLayers.forProfile(given, "local");
+        if (new CheckedConfig(plain).choice(SettingTable.DISCOVERY).equals("database")) {
+            if (isWritten(plain, SettingTable.LOCAL_RESUME)
+                    && !SettingsReader.localResume(plain).equals("on")) {
+                throw new SettingsException(
+                        "akkord.local.resume is " + SettingsReader.localResume(plain)
+                                + ", but replicas that find each other in the database must resume each other's graphs; remove the setting");
+            }
+            return ConfigLayers.set(SettingTable.LOCAL_RESUME.path(), "on").withFallback(plain);
+        }
+        return isService(plain) && hasCredentials(plain)
+                ? ConfigLayers.forProfile(
+                        ConfigLayers.set(SettingTable.DISCOVERY.path(), "database")
+                                .withFallback(given),
+                        "local")
+                : plain;
+    }
+
+    private static boolean isService(Config config) {
+        CheckedConfig checked = new CheckedConfig(config);
+        return SettingsReader.localResume(config).equals("on")
+                && DatabaseSettings.readIfUsed(config).isPresent()
+                && checked.texts(SettingTable.JOIN).isEmpty()
+                && checked.count(SettingTable.PORT) == 0
+                && checked.count(SettingTable.LOCAL_PROCESSES) == 0
+                && !isWritten(config, SettingTable.DISCOVERY);
+    }
+
+    /** A service whose file system is read-only has no secret, and still runs alone. */
+    private static boolean hasCredentials(Config config) {
+        if (SettingsReader.tls(config).isPresent()) {
+            return true;
+        }
+        try {
+            new SecretHandshake(SettingsReader.secret(config)).prepare();
+            return true;
+        } catch (SettingsException noSecret) {
+            Notice.give("no other replica can join this program: " + noSecret.getMessage());
+            return false;
+        }
+    }
+
+    private static boolean isWritten(Config config, Setting setting) {
+        return ConfigLayers.writtenText(config, setting.path()).isPresent();
     }
 
     public int processes() {
@@ -48,7 +99,7 @@ public final class LocalPlan {
         int share = Math.max(1, Runtime.getRuntime().availableProcessors() / processes());
         return ConfigFactory.parseMap(Map.of(
                         SettingTable.JOIN.path(),
-                        coordinator.toString(),
+                        SettingsReader.discovery(local).isPresent() ? List.of() : coordinator.toString(),
                         SettingTable.PORT.path(),
                         0,
                         SettingTable.TRANSFER_PORT.path(),

@@ -48,6 +48,16 @@ public record NodePlan(
         return !join.isEmpty() || discovers();
     }
 
+    /** Whether the node is a coordinator of a shared journal. */
+    public boolean needsLease() {
+        return is(Role.COORDINATOR) && database.isPresent();
+    }
+
+    /** Whether the node finds the coordinators by their leases. */
+    public boolean discoversInDatabase() {
+        return new CheckedConfig(config).choice(SettingTable.DISCOVERY).equals("database");
+    }
+
     public boolean discovers() {
         return SettingsReader.discovery(config).isPresent();
     }

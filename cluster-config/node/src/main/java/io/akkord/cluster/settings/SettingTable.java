@@ -36,7 +36,7 @@ public final class SettingTable {
     static final Text PORT_RANGE = new Text(PortRange.SETTING, "any, or first-last, such as 2552-2599");
     static final Texts JOIN = new Texts("akkord.join", ADDRESSES);
     static final Texts CLUSTER = new Texts("akkord.cluster", ADDRESSES);
-    static final Choice DISCOVERY = new Choice("akkord.discovery.method", List.of("none", "kubernetes"));
+    static final Choice DISCOVERY = new Choice("akkord.discovery.method", List.of("none", "database", "kubernetes"));
     static final Count DISCOVERED_COORDINATORS = count("discovery.coordinators", 1, 9);
     static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home directory");
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");

@@ -5,6 +5,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Sharing;
 import io.akkord.api.scratch.Provisions;
+import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
@@ -72,12 +73,15 @@ public final class SettingsReader {
     }
 
     static Optional<Discovery> discovery(Config config) {
-        return Discovery.of(new CheckedConfig(config).choice(SettingTable.DISCOVERY));
+        String method = new CheckedConfig(config).choice(SettingTable.DISCOVERY);
+        return method.equals("database") ? Optional.of(DatabaseSettings.discovery(config)) : Discovery.of(method);
     }
 
     /** How many coordinators the settings say there are; 0 if they do not. */
     public static int coordinators(Config config) {
-        if (discovery(config).isPresent()) {
+        if (discovery(config)
+                .filter(method -> !(method instanceof DatabaseDiscovery))
+                .isPresent()) {
             return new CheckedConfig(config).count(SettingTable.DISCOVERED_COORDINATORS);
         }
         return (int) addresses(new CheckedConfig(config).texts(SettingTable.JOIN)).stream()
@@ -216,9 +220,9 @@ public final class SettingsReader {
     private List<HostPort> join(Set<Role> roles, JournalBackend backend) {
         List<HostPort> join = addresses(checked.texts(SettingTable.JOIN));
         JoinList list = new JoinList(join, checked);
-        int discovered = checked.count(SettingTable.DISCOVERED_COORDINATORS);
+        checked.count(SettingTable.DISCOVERED_COORDINATORS);
         if (discovery(config).isPresent()) {
-            return list.withDiscovery(discovered, roles.contains(Role.COORDINATOR) && !backend.isShared());
+            return list.withDiscovery(roles.contains(Role.COORDINATOR) && !backend.isShared());
         }
         if (!roles.contains(Role.COORDINATOR)) {
             return join.isEmpty() ? cluster(config) : join;

@@ -97,6 +97,11 @@ public final class TlsMaterial {
         return !now.isBefore(end().minus(RENEW_AHEAD));
     }
 
+    /** Returns the host names and addresses in the certificate. */
+    public List<String> names() {
+        return CertificateNames.of(certificate).all();
+    }
+
     /** Why others would not connect to a node at this host, and what to do; empty if they may. */
     public Optional<String> misfit(String host) {
         CertificateNames names = CertificateNames.of(certificate);

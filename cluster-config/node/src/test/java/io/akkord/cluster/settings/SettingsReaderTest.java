@@ -188,14 +188,10 @@ class SettingsReaderTest {
     }
 
     @Test
-    void twoCoordinatorsAreRefusedWithTheReason() {
+    void twoCoordinatorsAreAccepted() {
         String settings =
                 "akkord { profile = [coordinator, postgresql], port = 1, join = \"127.0.0.1:1, 127.0.0.1:2\" }";
-        refused(settings)
-                .hasMessageContaining("two coordinators")
-                .hasMessageContaining("the failure of one stops both");
-        refused("akkord { profile = [coordinator, postgresql], port = 1, join = \"127.0.0.1:2\" }")
-                .hasMessageContaining("two coordinators");
+        assertThat(plan(settings).join()).containsExactly(new HostPort("127.0.0.1", 2));
     }
 
     @Test

@@ -33,6 +33,11 @@ public final class WorkerRegistry {
     public interface Port extends LeaseLog {
         void publish(Roster roster);
 
+        /** Whether the coordinator's own lease has lapsed. */
+        default boolean isFenced() {
+            return false;
+        }
+
         /** Returns whether a sender gets no answers, because it is not in the cluster. */
         default boolean ignores(Recipient<LeaseReply> sender) {
             return false;
@@ -111,6 +116,17 @@ public final class WorkerRegistry {
         return !(command instanceof DirectoryCommand.Local);
     }
 
+    /** A coordinator that may have been replaced keeps its workers, but lets them start no effect. */
+    private LeaseReply confirmation(DirectoryCommand.Heartbeat beat) {
+        return port.isFenced()
+                ? new LeaseReply.Registered(settings.address(), beat.registration())
+                : new LeaseReply.Alive(
+                        settings.address(),
+                        beat.registration(),
+                        beat.sentNanos(),
+                        settings.lease().toNanos());
+    }
+
     /** Answers a heartbeat by the given way. */
     public void heartbeat(DirectoryCommand.Heartbeat beat, Recipient<LeaseReply> answer) {
         if (port.ignores(beat.replyTo())) {
@@ -118,14 +134,7 @@ public final class WorkerRegistry {
         }
         boolean valid = leases.heartbeat(beat.workerId(), beat.registration(), timers.nanos());
         timeout.heard(beat.workerId(), timers.nanos());
-        answer.tell(
-                valid
-                        ? new LeaseReply.Alive(
-                                settings.address(),
-                                beat.registration(),
-                                beat.sentNanos(),
-                                settings.lease().toNanos())
-                        : new LeaseReply.Expired(settings.address()));
+        answer.tell(valid ? confirmation(beat) : new LeaseReply.Expired(settings.address()));
         if (valid && leaveRequests.isAsked(beat.workerId())) {
             beat.replyTo().tell(new LeaseReply.Leave(settings.address()));
         }

@@ -12,7 +12,11 @@ import java.util.regex.Pattern;
  * address, so no name server is asked for it: some clusters have no such records. TLS still compares the name with the certificate.
  */
 public final class NodeAddresses {
-    private static final Pattern POD = Pattern.compile("([0-9a-f-]+)\\.[a-z0-9-]+\\.pod\\..+");
+    /** Names directly below this domain spell their addresses too, so that one certificate covers replicas on any network. */
+    public static final String DOMAIN = "akkord.internal";
+
+    private static final Pattern POD =
+            Pattern.compile("([0-9a-f-]+)\\.(?:[a-z0-9-]+\\.pod\\..+|" + Pattern.quote(DOMAIN) + ")");
     private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(OCTET + "(?:-" + OCTET + "){3}");
 

@@ -35,10 +35,9 @@ class DiscoverySettingsTest {
     }
 
     @Test
-    void aJoinListAJournalOfOnesOwnAndTwoCoordinatorsAreRefused() {
+    void aJoinListAndAJournalOfOnesOwnAreRefused() {
         assertRefused("akkord { profile = worker, join = \"127.0.0.1:1\" }", "set only one");
         assertRefused("akkord.profile = coordinator", "profile postgresql");
-        assertRefused("akkord { profile = [coordinator, postgresql], discovery.coordinators = 2 }", "one, or three");
     }
 
     @Test

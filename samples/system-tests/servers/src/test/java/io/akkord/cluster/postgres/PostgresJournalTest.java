@@ -21,7 +21,6 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.NodeStartException;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.postgres.FoundingLock;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.History;
@@ -131,7 +130,7 @@ class PostgresJournalTest {
         try (AkkordNode node = node()) {
             assertThatThrownBy(this::node)
                     .isInstanceOf(NodeStartException.class)
-                    .hasMessageContaining("belongs to a running cluster")
+                    .hasMessageContaining("is in use by")
                     .hasMessageContaining(node.address().toString())
                     .hasMessageContaining("akkord.join");
         }
@@ -147,12 +146,12 @@ class PostgresJournalTest {
                     .isInstanceOf(NodeStartException.class)
                     .hasMessageContaining(
                             "in process " + ProcessHandle.current().pid())
-                    .hasMessageContaining("akkord.port");
+                    .hasMessageContaining("akkord.discovery.method = database");
         }
     }
 
     @Test
-    void aLocalSessionWhoseLockWasTakenStopsUntilTheJournalIsFree() throws Exception {
+    void aLocalSessionWhoseLeaseWasTakenStopsUntilTheJournalIsFree() throws Exception {
         CompletableFuture<String> warning = new CompletableFuture<>();
         AppenderBase<ILoggingEvent> listener = new AppenderBase<>() {
             @Override
@@ -166,15 +165,8 @@ class PostgresJournalTest {
         try (AkkordNode session = AkkordNode.startLocal(settings())) {
             GraphHandle<Integer> waiting =
                     session.akkord().submit(Task.awaiting("go", Integer.class), GraphOptions.DEFAULT);
-            try (Connection rival = journal.connect("rival");
-                    Statement statement = rival.createStatement();
-                    FoundingLock observer = new FoundingLock(journal, "observer")) {
-                String holder = observer.holders().orElseThrow();
-                statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '"
-                        + holder + "';" + " SELECT pg_advisory_lock(hashtextextended('akkord " + journal.schema()
-                        + "', 0))");
-                assertThat(warning.get(60, TimeUnit.SECONDS)).contains("another node took the journal's lock");
-            }
+            change("UPDATE %s.coordinator_lease SET holder = 'rival', lease_millis = 1000");
+            assertThat(warning.get(60, TimeUnit.SECONDS)).contains("its lease has expired");
             session.akkord().signal(waiting.id(), "go", 7);
             assertThat(waiting.result().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isEqualTo(7);

@@ -7,6 +7,7 @@ import io.akkord.cluster.settings.Role;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.store.LeaseFence;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,9 @@ public final class Readiness {
         if (life.isEmpty() || vitals.end().isPresent()) {
             return Optional.of("the node has not joined a cluster"
                     + (plan.join().isEmpty() ? "" : "; it is trying to join " + plan.join()));
+        }
+        if (!life.get().fence().isOpen()) {
+            return Optional.of(LeaseFence.CLOSED);
         }
         if (vitals.host().filter(host -> !host.leases().isAnyHeld()).isPresent()) {
             return Optional.of("no coordinator has confirmed the lease of this worker");
