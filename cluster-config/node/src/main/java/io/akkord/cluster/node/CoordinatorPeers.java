@@ -212,10 +212,13 @@ final class CoordinatorPeers implements Peers {
 
     @Override
     public void down(String member) {
-        others().stream().filter(other -> id(other).equals(member)).forEach(other -> {
-            LOG.info("the coordinator {} has no lease, so it is removed from the cluster", member);
-            cluster.down(other.address());
-        });
+        Members.all(system).stream()
+                .filter(other -> id(other.uniqueAddress()).equals(member)
+                        && !other.status().equals(MemberStatus.exiting()))
+                .forEach(other -> {
+                    LOG.info("the coordinator {} has no lease, so it is removed from the cluster", member);
+                    cluster.down(other.address());
+                });
     }
 
     @Override
