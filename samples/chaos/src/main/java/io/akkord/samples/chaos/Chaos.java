@@ -2,13 +2,18 @@ package io.akkord.samples.chaos;
 
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.cluster.postgres.PgBouncer;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
+import io.akkord.cluster.tls.CertificateFiles;
+import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.samples.chaos.client.ClientHistory;
 import io.akkord.samples.chaos.client.GraphRun;
 import io.akkord.samples.chaos.client.GraphStream;
+import io.akkord.samples.chaos.client.HistoryClients;
 import io.akkord.samples.chaos.clock.Clocks;
 import io.akkord.samples.chaos.ground.Disks;
 import io.akkord.samples.chaos.ground.Networks;
@@ -30,6 +35,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -47,14 +53,26 @@ final class Chaos {
      * @param settleSeconds how long graphs may take to end after everything is healed
      */
     record Orders(
-            OptionalInt seconds, int everySeconds, long seed, boolean fast, List<Nemesis> kinds, int settleSeconds) {}
+            OptionalInt seconds,
+            int everySeconds,
+            long seed,
+            boolean fast,
+            List<Nemesis> kinds,
+            int settleSeconds,
+            Setup setup) {}
+
+    /**
+     * @param partial whether the nodes use TLS, and further clients record a history
+     * @param pooler whether the coordinators reach the database through PgBouncer
+     */
+    record Setup(boolean partial, boolean pooler) {}
 
     /**
      * What happened.
      *
      * @param kinds faults of each kind
      */
-    record Outcome(Verdict verdict, Map<String, Integer> kinds, double seconds) {}
+    record Outcome(Verdict verdict, Map<String, Integer> kinds, double seconds, ClientHistory history) {}
 
     private static final int COORDINATORS = 3;
     /** Processes are killed from outside here: no task is to be quarantined for that. */
@@ -65,6 +83,7 @@ final class Chaos {
 
     private static final int WORKERS = 2;
     private static final int SLOTS = 2;
+    private static final int POOLED_CONNECTIONS = 20;
     private static final int GRAPHS_AT_A_TIME = 3;
     private static final int TICK_MILLIS = 200;
     private static final int PATIENCE_SECONDS = 30;
@@ -74,6 +93,7 @@ final class Chaos {
     private final Path directory;
     private final FaultLog log;
     private final Verdict verdict = new Verdict();
+    private final ClientHistory history = new ClientHistory();
 
     Chaos(Orders orders, Path directory, Terminal terminal) {
         this.orders = orders;
@@ -86,12 +106,14 @@ final class Chaos {
         RandomGraphs source = new RandomGraphs(orders.seed(), directory.resolve("tried"));
         List<Clocks> clocks = needs(Need.CLOCKS) ? List.of(new Clocks(directory.resolve("clocks"))) : List.of();
         try (PostgresServer server = PostgresServer.start();
-                Terrain terrain = terrain(server);
+                PgBouncer pooler = orders.setup().pooler() ? PgBouncer.start(server, POOLED_CONNECTIONS) : null;
+                Terrain terrain = terrain(pooler == null ? server.access() : pooler.access());
                 Disks disks = new Disks(needs(Need.DISK), directory);
-                ProcessCluster cluster = ProcessCluster.start(plan(server, disks, clocks), terrain)) {
+                ProcessCluster cluster = ProcessCluster.start(secure(plan(server, disks, clocks), terrain), terrain)) {
             Releases releases = new Releases(cluster, directory);
             cluster.addWorkers(WORKERS);
-            try (ClusterAccess access = cluster.access();
+            try (ClusterAccess access = cluster.access(tls());
+                    HistoryClients callers = new HistoryClients(history, log::seconds);
                     Trials trials = new Trials(directory);
                     GraphStream graphs = new GraphStream(access.session(), source, this::ended);
                     OrderStream workflows = new OrderStream(access, releases, directory, !clocks.isEmpty())) {
@@ -107,11 +129,19 @@ final class Chaos {
                         clocks,
                         trials,
                         releases);
+                if (orders.setup().partial()) {
+                    cluster.addresses().forEach(at -> callers.watch(at.toString(), cluster.access(tls(), List.of(at))));
+                    callers.callEntities(access.session());
+                }
                 strike(stage, workflows);
                 if (!settle(stage, workflows)) {
                     diagnose(access, stage, workflows);
                 }
+                if (!callers.finish(orders.settleSeconds())) {
+                    verdict.hung("a call of an entity or a lock");
+                }
                 log.say("judging");
+                history.violations().forEach(verdict::wrong);
                 verdict.workflows(workflows.judge());
                 judge(stage);
             }
@@ -122,7 +152,7 @@ final class Chaos {
                     .filter(kind -> !log.counts().containsKey(kind))
                     .forEach(verdict::neverStruck);
         }
-        return new Outcome(verdict, log.counts(), log.seconds());
+        return new Outcome(verdict, log.counts(), log.seconds(), history);
     }
 
     /** Before anything is started. */
@@ -135,12 +165,12 @@ final class Chaos {
         }
     }
 
-    private Terrain terrain(PostgresServer server) {
+    private Terrain terrain(PostgresAccess database) {
         List<NodeId> nodes = Stream.concat(
                         IntStream.range(0, COORDINATORS).mapToObj(number -> new NodeId(true, number)),
                         IntStream.range(0, WORKERS).mapToObj(number -> new NodeId(false, number)))
                 .toList();
-        return new Terrain(nodes, needs(Need.NETWORKS), needs(Need.LINKS), server.access());
+        return new Terrain(nodes, needs(Need.NETWORKS), needs(Need.LINKS), database);
     }
 
     private boolean needs(Need need) {
@@ -161,6 +191,28 @@ final class Chaos {
             plan = plan.withFlags(plan.flags().with(shifted.flag()));
         }
         return Releases.prepare(orders.fast() ? plan.withProfile("fast") : plan);
+    }
+
+    private Plan secure(Plan plan, Terrain terrain) {
+        if (!orders.setup().partial()) {
+            return plan;
+        }
+        CertificateFiles.make(certificates(), terrain.hosts(), Optional.empty());
+        return plan.withProfile("secure").withSetting("akkord.tls.directory=\"" + certificates() + "\"");
+    }
+
+    private Map<String, String> tls() {
+        return orders.setup().partial()
+                ? Map.of(
+                        "akkord.tls.enabled",
+                        "on",
+                        "akkord.tls.directory",
+                        certificates().toString())
+                : Map.of();
+    }
+
+    private Path certificates() {
+        return directory.toAbsolutePath().resolve("certs");
     }
 
     /** Otherwise the faults may keep every order from being placed. If the workflows never start, the verdict says so. */

@@ -1,5 +1,6 @@
 package io.akkord.samples.chaos;
 
+import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
@@ -7,6 +8,7 @@ import io.akkord.cluster.node.FileTrees;
 import io.akkord.samples.chaos.Chaos.Orders;
 import io.akkord.samples.chaos.Chaos.Outcome;
 import io.akkord.samples.chaos.nemesis.Kinds;
+import io.akkord.samples.chaos.nemesis.Need;
 import io.akkord.samples.chaos.nemesis.Nemesis;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.RunDirectory;
@@ -72,6 +74,21 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Selects the kinds of fault to inject, as shown by --list. Default: all.")
     private List<String> kinds = new ArrayList<>();
 
+    @Option(
+            names = "--partial",
+            description =
+                    "Tests partial failures with TLS and the standard timeouts, and checks the history of clients that call entities and locks. By default, it selects the faults of coordinators and of the database.")
+    private boolean partial;
+
+    @Option(names = "--pooler", description = "Puts PgBouncer in transaction mode in front of the database.")
+    private boolean pooler;
+
+    @Option(
+            names = "--serve-within",
+            paramLabel = "SECONDS",
+            description = "Fails a run with --partial if a call of an entity takes longer than this.")
+    private int serveWithin;
+
     @Option(names = "--list", description = "Lists the kinds of fault and exits.")
     private boolean list;
 
@@ -97,7 +114,15 @@ public final class ChaosCommand implements Callable<Integer> {
             Kinds.all().forEach(kind -> terminal.data(kind.kind()));
             return ExitCode.OK;
         }
-        List<Nemesis> chosen = Kinds.named(kinds);
+        List<Nemesis> chosen = partial && kinds.isEmpty() ? Kinds.partial() : Kinds.named(kinds);
+        if (partial && chosen.stream().anyMatch(kind -> kind.need() == Need.LINKS)) {
+            throw new SettingsException(
+                    "--partial encrypts all messages, so the kinds *-messages cannot be used with it");
+        }
+        if (!partial && serveWithin > 0) {
+            throw new SettingsException("--serve-within needs --partial");
+        }
+        timing = partial ? Timing.shipped : timing;
         int seconds = (int) Math.round(minutes * SECONDS_A_MINUTE);
         Options.requireAtLeast("--minutes in seconds", seconds, 1);
         Options.requireAtLeast("--every-seconds", everySeconds, 2);
@@ -106,8 +131,20 @@ public final class ChaosCommand implements Callable<Integer> {
         terminal.say("chaos  " + (eachKind ? "each kind once" : seconds + " s") + ", seed " + seed + ", "
                 + chosen.size() + " kinds of fault, " + timing + " settings   logs: " + directory.path());
         OptionalInt duration = eachKind ? OptionalInt.empty() : OptionalInt.of(seconds);
-        Orders orders = new Orders(duration, everySeconds, seed, timing == Timing.fast, chosen, settleSeconds);
+        Orders orders = new Orders(
+                duration,
+                everySeconds,
+                seed,
+                timing == Timing.fast,
+                chosen,
+                settleSeconds,
+                new Chaos.Setup(partial, pooler));
         Outcome outcome = new Chaos(orders, directory.path(), terminal).run();
+        if (serveWithin > 0 && outcome.history().slowestSeconds() > serveWithin) {
+            outcome.verdict()
+                    .hung("a call of an entity took "
+                            + Math.round(outcome.history().slowestSeconds()) + " s");
+        }
         say(outcome, directory);
         run.print(terminal, toJson(directory, outcome));
         if (outcome.verdict().isClean() && !keep) {
@@ -141,7 +178,8 @@ public final class ChaosCommand implements Callable<Integer> {
             String named = kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds);
             terminal.error("a guarantee was violated. The logs, the journals and the timeline of faults are kept in "
                     + directory.path() + ". To repeat this run: akkord chaos " + duration + " --every-seconds "
-                    + everySeconds + " --seed " + seed + " --profile " + timing + named);
+                    + everySeconds + " --seed " + seed + " --profile " + timing + named + (partial ? " --partial" : "")
+                    + (pooler ? " --pooler" : ""));
         }
     }
 
@@ -161,6 +199,8 @@ public final class ChaosCommand implements Callable<Integer> {
                 .put("effects", verdict.effects())
                 .put("orders", verdict.workflows().orders())
                 .put("scheduledRuns", verdict.workflows().scheduledRuns())
+                .put("checkedCalls", outcome.history().size())
+                .put("slowestCallSeconds", outcome.history().slowestSeconds())
                 .put("chargedTwice", verdict.workflows().chargedTwice())
                 .put("lostSignals", verdict.workflows().lostSignals())
                 .put("lostAcknowledged", verdict.lostAcknowledged())

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.XZInputStream;
 
 /**
@@ -21,6 +22,9 @@ import org.tukaani.xz.XZInputStream;
 record ServerFiles(Path root) {
 
     private static final int EXECUTABLE = 0111;
+
+    /** The folder of an installed server's programs, which then replace those of the archive. */
+    private static final @Nullable String INSTALLED = System.getenv("TESTKIT_POSTGRESQL_BIN");
 
     static ServerFiles unpack(ServerAccount account) {
         String name = archive();
@@ -77,7 +81,7 @@ record ServerFiles(Path root) {
     }
 
     Path program(String name) {
-        return root.resolve("server").resolve("bin").resolve(name);
+        return (INSTALLED == null ? root.resolve("server").resolve("bin") : Path.of(INSTALLED)).resolve(name);
     }
 
     Path data() {

@@ -169,9 +169,14 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** As {@link #access()}, with further settings of the client, such as a user's token file. */
     public ClusterAccess access(Map<String, String> settings) {
+        return access(settings, addresses());
+    }
+
+    /** As {@link #access(Map)}, through only some of the coordinators. */
+    public ClusterAccess access(Map<String, String> settings, List<HostPort> through) {
         Config host = ConfigFactory.parseMap(Map.of("akkord.host", launcher.clientHost()));
         Config own = ConfigFactory.parseMap(settings).withFallback(host);
-        return ClusterClient.connect(own.withFallback(SettingsFiles.load()), addresses());
+        return ClusterClient.connect(own.withFallback(SettingsFiles.load()), through);
     }
 
     /** The workers that start from now on have this jar of a program on their class path. */

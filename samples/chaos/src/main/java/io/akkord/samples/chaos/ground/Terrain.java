@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where the nodes of a run stand: on loopback or in networks of their own, each coordinator with a relay between itself and
@@ -85,6 +86,14 @@ public final class Terrain implements Ground, AutoCloseable {
         Optional.ofNullable(links.get(node))
                 .ifPresent(link -> settings.add("akka.remote.artery.bind.port=" + link.hiddenPort()));
         return new Seat(prefix(node), Objects.requireNonNull(addresses.get(node)), settings);
+    }
+
+    /** Returns the addresses of all nodes and of this process. */
+    public List<String> hosts() {
+        return Stream.concat(
+                        Stream.of(clientHost()), addresses.values().stream().map(HostPort::host))
+                .distinct()
+                .toList();
     }
 
     @Override

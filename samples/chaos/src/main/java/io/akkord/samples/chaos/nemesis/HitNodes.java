@@ -29,6 +29,10 @@ record HitNodes(String kind, Need need, int shortestSeconds, int longestSeconds,
         }
     }
 
+    HitNodes lasting(int seconds) {
+        return new HitNodes(kind, need, seconds, seconds, whom, blow);
+    }
+
     @Override
     public Optional<Fault> start(Stage stage, SplittableRandom random) {
         List<NodeId> nodes = whom.choose(stage, random);

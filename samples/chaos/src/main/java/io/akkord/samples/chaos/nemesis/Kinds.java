@@ -34,6 +34,14 @@ public final class Kinds {
             NetworkFaults.cutLink("cut-two-workers", Whom.both(Whom::worker, false)),
             NetworkFaults.cutLink("cut-worker-coordinator", Whom.both(Whom::worker, true)),
             NetworkFaults.cutOneWay("one-way-cut", Whom.both(Whom::coordinator, true)),
+            NetworkFaults.cutDatabase("lose-database", Whom::cataloguing).lasting(PartialFaults.SECONDS),
+            NetworkFaults.cutOneWay("broken-link", Whom.both(Whom::coordinator, true))
+                    .lasting(PartialFaults.SECONDS),
+            PartialFaults.vanish("vanish-coordinator", Whom::cataloguing),
+            PartialFaults.loseMajority("lose-majority"),
+            PartialFaults.withDatabaseRestarts(
+                    NetworkFaults.cutCoordinators("partition-and-restarts", Whom::coordinator)),
+            new PartialFaults.LockTable("lock-table", 10, PartialFaults.SECONDS),
             NetworkFaults.slow("slow-link", Whom::worker),
             NetworkFaults.disturb("delay-messages", "delayed", link -> link.delay(20, 250)),
             NetworkFaults.disturb("lose-messages", "lost one in 20", link -> link.lose(OF_THOUSAND)),
@@ -54,6 +62,14 @@ public final class Kinds {
             new Deploy());
 
     private Kinds() {}
+
+    /** Returns the faults of coordinators, of their network and of the database. */
+    public static List<Nemesis> partial() {
+        return ALL.stream()
+                .filter(each -> each.kind()
+                        .matches(".*(coordinator|catalogue|database|partition|majority).*|broken-link|lock-table"))
+                .toList();
+    }
 
     /** All kinds. */
     public static List<Nemesis> all() {

@@ -34,13 +34,13 @@ final class NetworkFaults {
     }
 
     /** What the first of two nodes sends to the second is lost. */
-    static Nemesis cutOneWay(String kind, Choice both) {
+    static HitNodes cutOneWay(String kind, Choice both) {
         return new HitNodes(
                 kind, Need.NETWORKS, 8, LONGEST_SECONDS, both, (stage, nodes) -> deafen(stage, nodes, nodes, false));
     }
 
     /** A coordinator and the others lose each other; the database, where two writers would meet, stays in reach of both. */
-    static Nemesis cutCoordinators(String kind, Choice whom) {
+    static HitNodes cutCoordinators(String kind, Choice whom) {
         return new HitNodes(kind, Need.NETWORKS, 6, LONGEST_SECONDS, whom, (stage, nodes) -> {
             List<NodeId> others =
                     stage.nodes().all().stream().filter(NodeId::coordinator).toList();
@@ -100,7 +100,7 @@ final class NetworkFaults {
      * A coordinator's connections to the database carry nothing for a while, and then all that was held back: its writes arrive
      * late, perhaps after those of another.
      */
-    static Nemesis cutDatabase(String kind, Choice whom) {
+    static HitNodes cutDatabase(String kind, Choice whom) {
         Blow hold = Blow.each(
                 "held back what goes to the database from",
                 (stage, node) -> stage.terrain().relay(node).hold(),
