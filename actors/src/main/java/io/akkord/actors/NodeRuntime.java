@@ -51,7 +51,10 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreMarker;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.fetch.StoredResults;
+import io.akkord.execution.rows.StoreDatabase;
+import io.akkord.execution.transfer.RowServer;
 import io.akkord.execution.transfer.TransferServer;
+import io.akkord.persistence.results.PostgresRows;
 import io.akkord.persistence.store.GraphIndex;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,6 +110,7 @@ public final class NodeRuntime implements AutoCloseable {
         }
         this.ownTransferServer =
                 host.isEmpty() && roles.contains(NodeSettings.COORDINATOR) ? serveCheckpoints(settings) : null;
+        serveRows(host);
         ActorRef<DirectoryCommand> directory = startDirectory();
         startLines(host);
         this.catalogue = startCatalogue();
@@ -189,6 +193,16 @@ public final class NodeRuntime implements AutoCloseable {
     private static TransferServer serveCheckpoints(NodeSettings settings) {
         CheckpointStore checkpoints = CheckpointStore.ofNode(settings.storage().checkpoints());
         return TransferChannel.serve(settings.transfer(), new StoredResults(checkpoints));
+    }
+
+    private void serveRows(Optional<WorkerHost> host) {
+        StoreDatabase database = settings.storage().checkpoints().database();
+        if (database != null && roles.contains(NodeSettings.COORDINATOR)) {
+            PostgresRows.connect(database, system);
+            host.map(WorkerHost::transferServer)
+                    .or(() -> Optional.ofNullable(ownTransferServer))
+                    .ifPresent(server -> server.speakToo(new RowServer(database)));
+        }
     }
 
     private void startLines(Optional<WorkerHost> host) {

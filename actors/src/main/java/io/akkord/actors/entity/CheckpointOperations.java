@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the operations of a node's supervisors on the checkpoint store. They run at once for a directory and on other
- * threads for a bucket, so that a server which does not answer delays no graph. What is asked for one id is done in
+ * threads for a bucket or a database, so that a server which does not answer delays no graph. What is asked for one id is done in
  * that order, also across its lives. Safe for use by several threads.
  */
 public final class CheckpointOperations {

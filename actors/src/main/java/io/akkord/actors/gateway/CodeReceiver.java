@@ -3,7 +3,7 @@ package io.akkord.actors.gateway;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.node.BucketCode;
+import io.akkord.actors.node.DatabaseCode;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.CodePart;
@@ -14,6 +14,7 @@ import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreMarker;
+import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.execution.code.SharedCode;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class CodeReceiver {
     private CodeReceiver(NodeSettings settings, DirectConnections lines) {
         this.lines = lines;
         this.allowed = settings.code().stores();
-        this.store = BucketCode.orDirectory(settings, false);
+        this.store = DatabaseCode.orOutside(settings, false);
         this.place = settings.storage().checkpoints();
         this.space = SpaceGauge.of(
                 List.of(place.directory().orElse(settings.code().kept())),
@@ -59,7 +60,9 @@ public final class CodeReceiver {
     }
 
     private ClientReply take(CodePart part) throws IOException {
-        StoreMarker.requireMounted(place);
+        if (StoreRows.of(place).isEmpty()) {
+            StoreMarker.requireMounted(place);
+        }
         return space.isAtLeast(SpaceLevel.NO_ADMISSION)
                 ? new ClientReply.Refused(space.refusal())
                 : new ClientReply.PartTaken(store.take(part));

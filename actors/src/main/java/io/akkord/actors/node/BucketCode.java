@@ -41,9 +41,7 @@ public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCod
     public int take(CodePart part) throws IOException {
         int next = gathered.take(part);
         if (next == CodeStore.WHOLE) {
-            Path file = gathered.intact(part.hash())
-                    .orElseThrow(() -> new IOException(gathered + "/" + part.hash() + " is damaged; delete it"));
-            bucket.upload(file, part.hash());
+            bucket.upload(gathered.requireIntact(part.hash()), part.hash());
         }
         return next;
     }

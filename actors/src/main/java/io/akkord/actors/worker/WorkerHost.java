@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.WorkerIdentity;
-import io.akkord.actors.node.BucketCode;
+import io.akkord.actors.node.DatabaseCode;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
@@ -31,7 +31,9 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreMarker;
+import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.clock.SleeplessClock;
 import io.akkord.execution.code.CodeStore;
@@ -152,7 +154,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     private static WorkerCode codeOf(NodeSettings settings, ClassLoader userClasses) {
         AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
         WorkerCode.Stores stores = new WorkerCode.Stores(
-                BucketCode.orDirectory(settings, true),
+                DatabaseCode.orOutside(settings, true),
                 new CodeStore(settings.code().kept()));
         return new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
     }
@@ -242,8 +244,13 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     }
 
     private String stateFolder() {
-        requireMayStore();
-        return settings.storage().checkpoints().resolve(CheckpointStore.STATE_FOLDER);
+        StoreLocation place = settings.storage().checkpoints();
+        StoreRows.of(place)
+                .ifPresentOrElse(
+                        rows -> rows.requireOutside("the database does not hold the keyed state of a stream"),
+                        beforeStoring);
+        StoreMarker.requireMounted(place);
+        return place.resolve(CheckpointStore.STATE_FOLDER);
     }
 
     SlotExecutor slots() {

@@ -13,6 +13,7 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -126,7 +127,8 @@ public final class Housekeeping {
         expired.forEach(kept::remove);
         Set<String> gone = new TreeSet<>(expired);
         gone.addAll(census.halfDeleted());
-        CheckpointStore store = new CheckpointStore(checkpoints);
+        // Rows belong to this journal alone, so they need no plan.
+        CheckpointStore store = new CheckpointStore(new StoreLocation(checkpoints.url()));
         Map<Boolean, List<GraphId>> folders = store.graphs(graph -> !kept.contains(graph.value())).stream()
                 .collect(partitioningBy(
                         graph -> gone.contains(graph.value()) && !store.isAnothers(graph, digests(histories, graph))));
@@ -188,7 +190,14 @@ public final class Housekeeping {
                             edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), names, nowMillis)));
             change(edit, plan, nowMillis);
             deleteSnapshots(plan);
+            StoreRows.of(checkpoints).ifPresent(this::deleteUnused);
             return plan;
+        }
+    }
+
+    private void deleteUnused(StoreRows rows) {
+        try (GraphJournal remaining = open.get()) {
+            new UnusedRows(rows, remaining).delete();
         }
     }
 

@@ -70,6 +70,11 @@ public final class CodeLedger {
         if (isOver && StandingGraphs.streamOf(graph.value()).isEmpty()) {
             return List.of();
         }
+        return named();
+    }
+
+    /** The hashes of the programs, whether or not the graph has ended. */
+    public List<String> named() {
         return Stream.of(program.get(), programOf(scheduled))
                 .filter(hash -> !hash.isEmpty())
                 .distinct()

@@ -48,6 +48,7 @@ public final class Greeter implements Extension {
 
     /** The system is a node's. */
     public void introduce(NodePlan plan, SharedStore store) {
+        store.follow(system);
         this.store = store;
         node = identity(plan);
     }
@@ -64,7 +65,8 @@ public final class Greeter implements Extension {
                                 .filter(server -> server.port() != 0)
                                 .map(server -> new HostPort(server.host(), server.port())),
                         Optional.ofNullable(node),
-                        Optional.ofNullable(store).flatMap(SharedStore::marker))
+                        Optional.ofNullable(store).flatMap(SharedStore::marker),
+                        Optional.ofNullable(store).map(SharedStore::servesRows))
                 .toLine();
     }
 }

@@ -24,6 +24,7 @@ import java.util.UUID;
  * @param cluster its {@code akkord.name}
  * @param address the only one under which it takes messages
  * @param millis its clock
+ * @param servesRows whether its database holds results, or will after an upgrade; empty for earlier releases
  */
 record Greeting(
         String cluster,
@@ -32,7 +33,8 @@ record Greeting(
         long millis,
         Optional<HostPort> transfer,
         Optional<UUID> node,
-        Optional<StoreMarker> marker) {
+        Optional<StoreMarker> marker,
+        Optional<Boolean> servesRows) {
 
     byte[] toLine() {
         Map<String, Object> fields = new HashMap<>(Map.of(
@@ -45,6 +47,7 @@ record Greeting(
         node.ifPresent(id -> fields.put("node", id.toString()));
         marker.ifPresent(placed -> fields.put(
                 "marker", List.of(placed.node().toString(), placed.start().toString())));
+        servesRows.ifPresent(serves -> fields.put("rows", serves));
         String json = ConfigFactory.parseMap(fields).root().render(ConfigRenderOptions.concise());
         return (json + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -63,7 +66,8 @@ record Greeting(
                     present(fields, "node").map(fields::getString).map(UUID::fromString),
                     present(fields, "marker")
                             .map(fields::getStringList)
-                            .map(ids -> new StoreMarker(UUID.fromString(ids.get(0)), UUID.fromString(ids.get(1))))));
+                            .map(ids -> new StoreMarker(UUID.fromString(ids.get(0)), UUID.fromString(ids.get(1)))),
+                    present(fields, "rows").map(fields::getBoolean)));
         } catch (ConfigException | SettingsException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Optional.empty();
         }

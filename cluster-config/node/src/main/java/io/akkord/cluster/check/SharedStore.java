@@ -1,5 +1,7 @@
 package io.akkord.cluster.check;
 
+import akka.actor.typed.ActorSystem;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -8,6 +10,10 @@ import io.akkord.execution.checkpoint.CheckpointException;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreMarker;
+import io.akkord.execution.checkpoint.StoreRows;
+import io.akkord.execution.rows.FileRows;
+import io.akkord.execution.rows.StoreDatabase;
+import io.akkord.execution.transfer.RowClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +34,7 @@ public final class SharedStore {
 
     private final NodePlan plan;
     private final @Nullable StoreMarker marker;
+    private @Nullable CoordinatorStores stores;
     private volatile List<HostPort> coordinators = List.of();
     private volatile CompletableFuture<Optional<Finding>> mismatch =
             CompletableFuture.completedFuture(Optional.empty());
@@ -61,6 +68,37 @@ public final class SharedStore {
         return plan.settings().storage().checkpoints();
     }
 
+    /** Lets the node reach the coordinators of a new actor system. */
+    synchronized void follow(ActorSystem<?> system) {
+        StoreDatabase database = place(plan).database();
+        if (database == null) {
+            return;
+        }
+        if (stores == null) {
+            stores = new CoordinatorStores(plan, system);
+        }
+        stores.follow(system);
+        database.compareWith(stores);
+        if (!plan.is(Role.COORDINATOR)) {
+            database.connect(new RowClient(plan.settings().transfer().handshake(), stores));
+        }
+    }
+
+    /** Whether this is a coordinator whose database holds results, or will once the cluster's version is raised. */
+    boolean servesRows() {
+        StoreDatabase database = place(plan).database();
+        return plan.is(Role.COORDINATOR) && database != null && (database.isDefault() || database.wasUsed());
+    }
+
+    /** If that is not known yet, a task that has to wait gives the warning later. */
+    private boolean needsDirectory() {
+        try {
+            return StoreRows.of(place(plan)).isEmpty();
+        } catch (StoreAwayException unknown) {
+            return false;
+        }
+    }
+
     /** For who is about to look for it. If it is gone, it is back for a second look. */
     Optional<StoreMarker> marker() {
         if (marker != null) {
@@ -79,7 +117,9 @@ public final class SharedStore {
         mismatch = mismatch.thenApplyAsync(
                 before -> {
                     Optional<Finding> now = look(before);
-                    now.map(Finding::text).ifPresent(warn);
+                    if (needsDirectory()) {
+                        now.map(Finding::text).ifPresent(warn);
+                    }
                     return now;
                 },
                 DaemonThreads.executor("akkord-check"));
@@ -105,14 +145,28 @@ public final class SharedStore {
     /** What nobody tells stays as it was. */
     private Optional<Finding> look(Optional<Finding> before) {
         List<Finding> findings = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE).all(coordinators).stream()
-                .map(visit -> check(plan, visit))
+                .map(visit -> compare(plan, visit))
                 .toList();
         boolean confirmed = findings.stream().anyMatch(finding -> finding.verdict() == Finding.Verdict.OK);
         return Finding.firstFailure(findings).or(() -> confirmed ? Optional.empty() : before);
     }
 
-    /** Looks for the marker of the coordinator that was visited. */
+    /** Checks that a node with this plan can exchange results with the coordinator that was visited. */
     public static Finding check(NodePlan plan, ProbeResult visit) {
+        Finding directory = compare(plan, visit);
+        boolean hasRows = visit.greeting().flatMap(Greeting::servesRows).orElse(false);
+        StoreDatabase database = place(plan).database();
+        if (!directory.isFailure() || !hasRows || database == null || !database.isDefault()) {
+            return directory;
+        }
+        return Check.SHARED_CHECKPOINTS.ok(
+                visit.coordinator() + " keeps results and sent code of up to " + (FileRows.MOST_BYTES >> 20)
+                        + " MiB each in the database, from cluster version " + ClusterFeature.DATABASE_STORE.version()
+                        + " on. Larger data and the keyed state of streams would need a shared akkord.storage.checkpoints");
+    }
+
+    /** Looks for the marker of the coordinator that was visited. */
+    static Finding compare(NodePlan plan, ProbeResult visit) {
         Optional<StoreMarker> its = visit.greeting().flatMap(Greeting::marker);
         if (its.isEmpty()) {
             return visit.untold(Check.SHARED_CHECKPOINTS);

@@ -16,12 +16,15 @@ import io.akkord.execution.checkpoint.Bucket;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.TransientNotes;
 import io.akkord.execution.log.Notice;
+import io.akkord.execution.rows.StoreDatabase;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.manage.JournalEdit;
+import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.LocalSnapshots;
+import io.akkord.persistence.results.PostgresRows;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
@@ -148,10 +151,19 @@ final class Preflight {
             }
             schema.check("akkord preflight");
             schema.addTables();
+            findRows(plan.database().get(), storage);
             return () -> {};
         }
         JournalEdit.finish(storage.journal());
         return LevelDbPreflight.reserve(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan))::close;
+    }
+
+    /** The node's greeting says from the first moment whether the database holds results. */
+    private static void findRows(PostgresAccess access, Storage storage) {
+        StoreDatabase database = storage.checkpoints().database();
+        if (database != null) {
+            PostgresRows.probe(database, access);
+        }
     }
 
     private static void tidyBesideJournal(Storage storage) {

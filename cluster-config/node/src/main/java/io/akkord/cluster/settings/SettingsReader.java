@@ -18,6 +18,7 @@ import io.akkord.execution.handshake.ClusterSecret;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.handshake.TlsHandshake;
+import io.akkord.execution.rows.StoreDatabase;
 import io.akkord.execution.transfer.PortRange;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.store.JournalBackend;
@@ -118,6 +119,12 @@ public final class SettingsReader {
         return new CheckedConfig(config).place(SettingTable.STORAGE_CHECKPOINTS);
     }
 
+    /** Whether nobody has set the location of the checkpoint store. */
+    public static boolean hasDefaultStore(Config config) {
+        return ConfigLayers.writtenText(config, SettingTable.STORAGE_CHECKPOINTS.path())
+                .isEmpty();
+    }
+
     /** Bytes; 0 if the node measures nothing. */
     public static long measurementLimit(Config config) {
         return new CheckedConfig(config).size(SettingTable.MEASUREMENT_LIMIT);
@@ -163,7 +170,7 @@ public final class SettingsReader {
                 coordinator(),
                 worker(),
                 transfer(handshake),
-                storage(backend),
+                storage(backend, roles),
                 checked.texts(SettingTable.ALLOW),
                 code(handshake),
                 AccessSettings.read(config, tls));
@@ -333,12 +340,15 @@ public final class SettingsReader {
                 .without(named);
     }
 
-    private NodeSettings.Storage storage(JournalBackend backend) {
+    /** Only a coordinator knows the journal. Any other node learns from the coordinators whether a database holds results. */
+    private NodeSettings.Storage storage(JournalBackend backend, Set<Role> roles) {
+        StoreLocation checkpoints = checked.place(SettingTable.STORAGE_CHECKPOINTS);
+        boolean mayHaveRows = backend.isShared() || !roles.contains(Role.COORDINATOR);
         return new NodeSettings.Storage(
                 backend,
                 checked.path(SettingTable.STORAGE_JOURNAL),
                 checked.path(SettingTable.STORAGE_SNAPSHOTS),
-                checked.place(SettingTable.STORAGE_CHECKPOINTS),
+                mayHaveRows ? checkpoints.with(new StoreDatabase(hasDefaultStore(config))) : checkpoints,
                 checked.path(SettingTable.STORAGE_SPILL),
                 checked.path(SettingTable.STORAGE_EXECUTING),
                 limits(),

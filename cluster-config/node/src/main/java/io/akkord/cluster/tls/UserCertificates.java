@@ -29,7 +29,7 @@ public final class UserCertificates {
     }
 
     /** Empty if it is a node's. */
-    static Optional<String> userOf(X509Certificate certificate) {
+    public static Optional<String> userOf(X509Certificate certificate) {
         List<String> parts =
                 List.of(certificate.getSubjectX500Principal().getName().split("(?<!\\\\)[,+]"));
         return parts.stream()

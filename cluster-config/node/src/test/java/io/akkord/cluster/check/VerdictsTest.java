@@ -21,7 +21,14 @@ class VerdictsTest {
     private static Greeting greeting(long millis) {
         StoreMarker marker = new StoreMarker(new UUID(1, 2), new UUID(3, 4));
         return new Greeting(
-                "a", AT, new Build(1, ""), millis, Optional.of(AT), Optional.of(marker.node()), Optional.of(marker));
+                "a",
+                AT,
+                new Build(1, ""),
+                millis,
+                Optional.of(AT),
+                Optional.of(marker.node()),
+                Optional.of(marker),
+                Optional.of(true));
     }
 
     private static Finding clock(long theirs, long asked, long heard) {

@@ -190,6 +190,16 @@ public final class WorkerCore {
         early.moveTo(subscriptions, graph);
     }
 
+    /** Drops the attempts and results of a graph whose next link is about to open. The subscriptions of other workers stay. */
+    public void discard(String graphId) {
+        settle();
+        WorkerGraph graph = graphs.get(graphId);
+        if (graph != null) {
+            early.keepFrom(graph, port.nanos());
+            close(graph);
+        }
+    }
+
     private void close(WorkerGraph graph) {
         attempts.closed(graph);
         survey.forget(graph);

@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Durable results of tasks: one file each, {@code <place>/<graph>/<task>.result}, in a directory or in a bucket.
+ * Durable results of tasks: one file each, {@code <place>/<graph>/<task>.result}, in a directory, in a bucket or
+ * {@linkplain TieredResults in the database}.
  *
  * <p>A result is there as a whole or not at all. Two processes may store the same result at the same time; one of the two stays.
  * What cannot be trusted, because it is damaged, cut short, of another task, or a symbolic link, reads as missing, with a
@@ -40,9 +41,13 @@ public final class CheckpointStore {
         this(place, ResultFiles.of(place));
     }
 
-    private CheckpointStore(StoreLocation place, ResultFiles files) {
+    private CheckpointStore(StoreLocation place, ResultFiles outside) {
+        this(place, outside, "");
+    }
+
+    private CheckpointStore(StoreLocation place, ResultFiles outside, String fence) {
         this.place = place;
-        this.files = files;
+        this.files = place.database() == null ? outside : new TieredResults(place, outside, fence);
         this.retired = new RetiredIncarnations(files);
     }
 
@@ -58,9 +63,37 @@ public final class CheckpointStore {
         return new CheckpointStore(place, new MountedResults(place, new MemoryResults()));
     }
 
-    /** Whether its methods wait for the network. */
+    /** Whether its methods may wait for the network. */
     public boolean isRemote() {
-        return files instanceof BucketResults;
+        return isBucket() || place.database() != null;
+    }
+
+    /** Whether the files outside the database are in a bucket. */
+    public boolean isBucket() {
+        return files.outside() instanceof BucketResults;
+    }
+
+    /** Whether the database holds results. It may wait for the network. */
+    public boolean usesDatabase() {
+        return place.database() != null && files.database().isPresent();
+    }
+
+    /** Whether the database has this result, or refers to a file outside for the task. */
+    public boolean hasRow(GraphId graph, int task, int digest) {
+        return files.database()
+                .flatMap(rows -> rows.read(folderOf(graph).fileOf(task), 0, CheckpointHeader.LENGTH))
+                .filter(row -> row.isReference()
+                        || CheckpointHeader.read(row.bytes())
+                                .filter(header -> header.digest() == digest)
+                                .isPresent())
+                .isPresent();
+    }
+
+    /** Returns a view that writes no row once this incarnation is {@linkplain #retire retired}, however late the write arrives. */
+    public CheckpointStore fencedBy(GraphId graph, long life) {
+        return life == 0 || place.database() == null
+                ? this
+                : new CheckpointStore(place, files.outside(), RetiredIncarnations.fileOf(graph, life));
     }
 
     /**
@@ -93,7 +126,7 @@ public final class CheckpointStore {
             GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, Runnable beforeOverwrite) {
         ResultFiles.Draft draft =
                 new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible);
-        boolean createsIfAbsent = !isRemote() || encoded.size() <= MOST_CONDITIONAL_BYTES;
+        boolean createsIfAbsent = !isBucket() || encoded.size() <= MOST_CONDITIONAL_BYTES;
         if (createsIfAbsent && write(graph, draft, false)) {
             return;
         }
@@ -132,9 +165,8 @@ public final class CheckpointStore {
      */
     public <T> T asIncarnation(GraphId graph, long life, int task, ResultBytes encoded, Function<Runnable, T> write) {
         T outcome = write.apply(() -> requireCurrent(graph, life, () -> {}));
-        if (isRemote()) {
-            // A bucket has no temporary file that the deletion could have taken away: an upload that was late is taken
-            // back.
+        if (isBucket() || usesDatabase()) {
+            // These have no temporary file that the deletion could have taken away, so a late write is taken back.
             requireCurrent(graph, life, () -> takeBack(graph, task, encoded.digest()));
         }
         return outcome;

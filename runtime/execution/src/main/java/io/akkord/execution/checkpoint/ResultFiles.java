@@ -2,13 +2,15 @@ package io.akkord.execution.checkpoint;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The files of a checkpoint store, each named {@code folder/name}. What is not there is a {@link
  * java.nio.file.NoSuchFileException}.
  */
-sealed interface ResultFiles permits DiskResults, MemoryResults, MountedResults, BucketResults {
+sealed interface ResultFiles permits DiskResults, MemoryResults, MountedResults, BucketResults, TieredResults {
 
     /**
      * The bytes of a file.
@@ -26,6 +28,24 @@ sealed interface ResultFiles permits DiskResults, MemoryResults, MountedResults,
         return place.directory()
                 .<ResultFiles>map(DiskResults::new)
                 .orElseGet(() -> new BucketResults(new Bucket(place, false)));
+    }
+
+    /** Returns the rows in front of the files, if the store uses any. */
+    default Optional<StoreRows> database() {
+        return Optional.empty();
+    }
+
+    /** Returns the files without the rows. */
+    default ResultFiles outside() {
+        return this;
+    }
+
+    default boolean has(String file) throws IOException {
+        try {
+            return size(file) > 0;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
     }
 
     /** Makes a file appear whole and durably; false if one is there that is not to be replaced. */

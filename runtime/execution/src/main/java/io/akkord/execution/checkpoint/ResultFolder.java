@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -35,7 +36,12 @@ record ResultFolder(ResultFiles files, GraphId graph) {
 
     /** Whether there is a result of the graph, or what a writer that died has left of one. */
     boolean hasResults() throws IOException {
-        return files.names(graph.key()).stream().anyMatch(this::isResult);
+        return !rows().isEmpty() || files.outside().names(graph.key()).stream().anyMatch(this::isResult);
+    }
+
+    /** Nobody else writes to the database, so the headers of its files need no check. */
+    private List<String> rows() {
+        return files.database().map(rows -> rows.names(graph.key())).orElse(List.of());
     }
 
     /** Whether results of these tasks are there, and each is another one than this. */
@@ -52,19 +58,34 @@ record ResultFolder(ResultFiles files, GraphId graph) {
     }
 
     void delete(IntPredicate numbers, Permission permission) throws IOException {
-        for (String file : files.names(graph.key())) {
-            Matcher name = NAME.matcher(file);
-            if (name.matches() && numbers.test((int) Long.parseLong(name.group(1))) && isResult(file)) {
+        deleteEach(
+                files.outside(),
+                files.outside().names(graph.key()),
+                file -> isAmong(file, numbers) && isResult(file),
+                permission);
+        deleteEach(files, rows(), file -> isAmong(file, numbers), permission);
+    }
+
+    private static boolean isAmong(String file, IntPredicate numbers) {
+        Matcher name = NAME.matcher(file);
+        return name.matches() && numbers.test((int) Long.parseLong(name.group(1)));
+    }
+
+    private void deleteEach(ResultFiles from, List<String> names, Predicate<String> goes, Permission permission)
+            throws IOException {
+        for (String file : names) {
+            if (goes.test(file)) {
                 if (!permission.holds()) {
                     return;
                 }
-                files.delete(within(file));
+                from.delete(within(file));
             }
         }
     }
 
     void delete() throws IOException {
-        delete(any -> true, () -> true);
+        deleteEach(files.outside(), files.outside().names(graph.key()), this::isResult, () -> true);
+        files.database().ifPresent(rows -> rows.deleteFolder(graph.key()));
         if (!files.deleteIfEmpty(graph.key())) {
             if (hasResults()) {
                 throw new IOException("results were stored there meanwhile");
@@ -87,16 +108,16 @@ record ResultFolder(ResultFiles files, GraphId graph) {
         Matcher name = NAME.matcher(file);
         return name.matches()
                 && (name.group(2) != null
-                        || header(within(file))
+                        || header(files.outside(), within(file))
                                 .filter(header -> header.isOf(graph, (int) Long.parseLong(name.group(1))))
                                 .isPresent());
     }
 
     Optional<CheckpointHeader> header(int task) {
-        return header(fileOf(task));
+        return header(files, fileOf(task));
     }
 
-    private Optional<CheckpointHeader> header(String file) {
+    private static Optional<CheckpointHeader> header(ResultFiles files, String file) {
         try {
             return CheckpointHeader.read(files.head(file, CheckpointHeader.LENGTH));
         } catch (IOException e) {

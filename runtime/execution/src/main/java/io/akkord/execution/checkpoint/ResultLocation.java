@@ -1,8 +1,10 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.execution.rows.FileRows;
 import io.akkord.execution.value.encoded.ChunkedBytes;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -57,6 +59,27 @@ public sealed interface ResultLocation {
         @Override
         public byte[] range(long from, int length) throws IOException {
             return open(from, length).readAllBytes();
+        }
+    }
+
+    /** One version of a row. */
+    record InDatabase(StoreRows rows, String file, FileRows.Row row) implements Ranged {
+        @Override
+        public long size() {
+            return (long) row.size() - CheckpointHeader.LENGTH;
+        }
+
+        @Override
+        public InputStream open(long from, long length) throws IOException {
+            return new ByteArrayInputStream(range(from, (int) Math.min(length, size())));
+        }
+
+        @Override
+        public byte[] range(long from, int length) throws IOException {
+            return rows.read(file, CheckpointHeader.LENGTH + from, length)
+                    .filter(now -> now.version() == row.version())
+                    .orElseThrow(() -> new IOException(file + " was replaced or deleted while it was read"))
+                    .bytes();
         }
     }
 }

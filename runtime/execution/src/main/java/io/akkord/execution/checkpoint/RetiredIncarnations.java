@@ -33,7 +33,7 @@ final class RetiredIncarnations {
         this.files = files;
     }
 
-    private static String fileOf(GraphId graph, long life) {
+    static String fileOf(GraphId graph, long life) {
         return FOLDER + "/" + graph.key() + "~" + Long.toUnsignedString(life, Character.MAX_RADIX);
     }
 
@@ -73,10 +73,6 @@ final class RetiredIncarnations {
     }
 
     boolean contains(GraphId graph, long life) throws IOException {
-        try {
-            return files.size(fileOf(graph, life)) > 0;
-        } catch (NoSuchFileException e) {
-            return false;
-        }
+        return files.has(fileOf(graph, life));
     }
 }

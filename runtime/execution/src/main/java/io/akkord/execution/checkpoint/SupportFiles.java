@@ -1,10 +1,13 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.execution.rows.FileRows;
 import io.akkord.storage.Storage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,12 +38,27 @@ public record SupportFiles(StoreLocation checkpoints) {
 
     /** @throws NoSuchFileException if the file is missing */
     public InputStream open(String path) throws IOException {
+        Optional<FileRows.Row> row = row(path, 0, Integer.MAX_VALUE);
+        if (row.isPresent()) {
+            return new ByteArrayInputStream(row.get().bytes());
+        }
         Storage storage = Storage.unguarded();
         return storage.open(storage.stat(urlOf(path)));
     }
 
     public long size(String path) throws IOException {
-        return Storage.unguarded().stat(urlOf(path)).size();
+        Optional<FileRows.Row> row = row(path, 0, 0);
+        return row.isPresent()
+                ? row.get().size()
+                : Storage.unguarded().stat(urlOf(path)).size();
+    }
+
+    private Optional<StoreRows> databaseOf(String path) {
+        return CodeFiles.isPath(path) ? StoreRows.of(checkpoints) : Optional.empty();
+    }
+
+    private Optional<FileRows.Row> row(String path, long offset, int length) {
+        return databaseOf(path).flatMap(rows -> rows.read(path, offset, length)).filter(row -> !row.isReference());
     }
 
     public void copy(String path, OutputStream out) throws IOException {
@@ -62,8 +80,46 @@ public record SupportFiles(StoreLocation checkpoints) {
      * @throws CodeFiles.WrongHashException if it is code whose bytes do not have the hash in its name
      */
     public void write(String path, Storage.Content content) throws IOException {
-        String url = urlOf(path);
+
         Storage.Content checked = CodeFiles.isPath(path) ? CodeFiles.checked(path, content) : content;
+        Optional<StoreRows> rows = databaseOf(path);
+        if (rows.isEmpty()) {
+            writeOutside(path, checked);
+            return;
+        }
+        // The size decides on the place, and the content may be readable only once.
+        Path copy = Files.createTempFile("akkord-code", null);
+        try {
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                checked.writeTo(out);
+            }
+            writeCode(rows.get(), path, copy);
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    /** Stores a file of code whose hash was checked, in a store that uses the database. */
+    public void writeCode(StoreRows rows, String path, Path file) throws IOException {
+        long size = Files.size(file);
+        if (size > 0 && size <= FileRows.MOST_BYTES) {
+            rows.write(path, Files.readAllBytes(file), true, "");
+            return;
+        }
+        Optional<String> refusal = rows.admitOutside(StoreRows.tooLarge("a jar", size));
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+        try {
+            writeOutside(path, Storage.Content.of(file));
+        } catch (IOException e) {
+            throw new StoreAwayException(checkpoints, e.toString(), e);
+        }
+        rows.refer(path, true, "");
+    }
+
+    private void writeOutside(String path, Storage.Content checked) throws IOException {
+        String url = urlOf(path);
         if (checkpoints.directory().isEmpty()) {
             Storage.unguarded().write(url, checked);
         } else {
@@ -73,8 +129,12 @@ public record SupportFiles(StoreLocation checkpoints) {
     }
 
     Optional<byte[]> part(String path, long offset) throws IOException {
+        Optional<FileRows.Row> row = row(path, offset, StateFiles.PART_BYTES);
         try {
-            return Optional.of(ResultFiles.of(checkpoints).range(path, offset, StateFiles.PART_BYTES));
+            return Optional.of(
+                    row.isPresent()
+                            ? row.get().bytes()
+                            : ResultFiles.of(checkpoints).range(path, offset, StateFiles.PART_BYTES));
         } catch (NoSuchFileException deleted) {
             return Optional.empty();
         }

@@ -129,6 +129,11 @@ public final class CodeStore implements SharedCode {
         return has(hash) && CodeFile.of(file(hash)).hash().equals(hash) ? Optional.of(file(hash)) : Optional.empty();
     }
 
+    /** Returns a file that was taken whole. */
+    public Path requireIntact(String hash) throws IOException {
+        return intact(hash).orElseThrow(() -> new IOException(this + "/" + hash + " is damaged; delete it"));
+    }
+
     /** Makes the directory, and deletes what writers that died have left. */
     private void prepare() throws IOException {
         make(directory);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -38,12 +39,20 @@ public final class StoreWaits {
      * @throws CancellationException if the thread is interrupted or the worker has closed
      */
     public <T> T repeat(String graph, Supplier<T> access) {
+        return repeat(graph, access, any -> true);
+    }
+
+    /** As {@link #repeat(String, Supplier)}, but throws the failures that are not to be waited for. */
+    public <T> T repeat(String graph, Supplier<T> access, Predicate<StoreAwayException> isWaitedFor) {
         Object call = new Object();
         try {
             for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
                 try {
                     return access.get();
                 } catch (StoreAwayException away) {
+                    if (!isWaitedFor.test(away)) {
+                        throw away;
+                    }
                     note(call, graph, away);
                 }
                 Surroundings.sleep(Duration.ofMillis(pause));

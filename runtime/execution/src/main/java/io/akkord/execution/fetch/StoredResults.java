@@ -32,7 +32,7 @@ public record StoredResults(CheckpointStore checkpoints) implements ResultSource
 
     private Optional<EncodedValue> large(GraphId graph, int task) {
         long size = checkpoints.size(graph, task).orElse(0);
-        if (size < (checkpoints.isRemote() ? LARGE_REMOTE_BYTES : LARGE_BYTES)) {
+        if (size < (checkpoints.isBucket() || checkpoints.usesDatabase() ? LARGE_REMOTE_BYTES : LARGE_BYTES)) {
             return Optional.empty();
         }
         return checkpoints

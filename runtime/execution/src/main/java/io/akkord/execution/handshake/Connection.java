@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
 
 /**
  * A connection whose ends have made sure of each other. One thread may read while another one writes. What goes over it says
@@ -19,6 +21,11 @@ public interface Connection {
     InputStream in();
 
     OutputStream out();
+
+    /** Returns the certificate that the peer has shown. It is empty without TLS. */
+    default Optional<X509Certificate> peerCertificate() throws IOException {
+        return Optional.empty();
+    }
 
     /**
      * What stands on the socket for these bytes, for who writes there itself, and writes all of it; valid until the next call.

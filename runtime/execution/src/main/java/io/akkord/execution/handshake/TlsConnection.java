@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -56,6 +58,11 @@ final class TlsConnection implements Connection {
             connection.sayWhy();
             throw e;
         }
+    }
+
+    @Override
+    public Optional<X509Certificate> peerCertificate() throws IOException {
+        return Optional.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
     }
 
     private void agree() throws IOException {

@@ -19,9 +19,9 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,14 +49,14 @@ final class ServedConnection {
         this.source = source;
     }
 
-    void run(Handshake handshake, @Nullable OtherProtocol other) {
+    void run(Handshake handshake, Map<Integer, OtherProtocol> others) {
         Socket socket = seat.socket;
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             Connection agreed = handshake.accept(socket);
             socket.setSoTimeout(IDLE_MILLIS);
-            serve(agreed, other);
+            serve(agreed, others);
         } catch (NotAdmittedException | SSLException e) {
             RefusalLog.log(socket.getRemoteSocketAddress(), e);
         } catch (EOFException | SocketException | ClosedChannelException e) {
@@ -66,10 +66,11 @@ final class ServedConnection {
         }
     }
 
-    private void serve(Connection agreed, @Nullable OtherProtocol other) throws IOException {
+    private void serve(Connection agreed, Map<Integer, OtherProtocol> others) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(agreed.in(), HEADER_BYTES));
         int magic = in.readInt();
-        if (other != null && magic == other.magic()) {
+        OtherProtocol other = others.get(magic);
+        if (other != null) {
             load.exempt(seat);
             other.serve(agreed, in);
             return;

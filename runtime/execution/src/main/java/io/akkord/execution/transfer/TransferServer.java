@@ -7,12 +7,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,7 @@ public final class TransferServer implements AutoCloseable {
             new SynchronousQueue<>(),
             body -> daemon(body, "akkord-transfer-serve"));
     private final Thread acceptor = daemon(this::accept, "akkord-transfer-accept");
-    private volatile @Nullable OtherProtocol other;
+    private final Map<Integer, OtherProtocol> others = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     private TransferServer(ServerSocket listener, Handshake handshake, ResultSource source, int mostConnections) {
@@ -76,9 +77,9 @@ public final class TransferServer implements AutoCloseable {
         return server;
     }
 
-    /** Speaks another protocol too, with those who begin with its magic; in place of the other one before. */
+    /** Speaks another protocol too, with those who begin with its magic; in place of an earlier one with that magic. */
     public void speakToo(OtherProtocol protocol) {
-        other = protocol;
+        others.put(protocol.magic(), protocol);
     }
 
     public int port() {
@@ -128,7 +129,7 @@ public final class TransferServer implements AutoCloseable {
 
     private void run(ServerLoad.Seat seat) {
         try {
-            new ServedConnection(seat, load, source, broadcasts).run(handshake, other);
+            new ServedConnection(seat, load, source, broadcasts).run(handshake, others);
         } finally {
             load.leave(seat);
         }

@@ -51,24 +51,51 @@ public final class Links {
         this.worker = worker;
         this.core = worker.core();
         this.supervisors = new SupervisorLinks(
-                worker.workerId(), worker.epochs(), worker.leases(), network, leaving::add, core::received);
+                worker.workerId(), worker.epochs(), worker.leases(), network, leaving::add, this::deliver);
         this.peers = new PeerLinks(worker.workerId(), incarnation, network, leaving::add, core::received);
     }
 
     /** Takes a frame; {@link #flush} is to follow when no other one waits. False if the message is no frame. */
     public boolean take(WorkerCommand message) {
         if (message instanceof LocalSupervisorFrame frame) {
-            worker.locked(() -> supervisors.receive(frame, worker.nanos()));
+            worker.locked(() -> receive(frame));
         } else if (message instanceof LocalPeerFrame frame) {
             worker.locked(() -> peers.receive(frame, worker.awakeNanos()));
         } else if (message instanceof WorkerCommand.SupervisorFrame frame) {
-            worker.locked(() -> supervisors.receive(LocalSupervisorFrame.of(frame), worker.nanos()));
+            worker.locked(() -> receive(LocalSupervisorFrame.of(frame)));
         } else if (message instanceof WorkerCommand.PeerFrame frame) {
             worker.locked(() -> peers.receive(LocalPeerFrame.of(frame), worker.awakeNanos()));
         } else {
             return false;
         }
         return true;
+    }
+
+    private void receive(LocalSupervisorFrame frame) {
+        if (!worker.unrecordedRows().holds(frame, supervisors.isNew(frame), this)) {
+            supervisors.receive(frame, worker.nanos());
+        }
+    }
+
+    /** Runs under the worker's lock. The first frame is the one for which the rows were checked. */
+    void receiveHeld(List<LocalSupervisorFrame> frames, boolean areRowsLost) {
+        if (worker.links() != this) {
+            return;
+        }
+        LocalSupervisorFrame first = frames.get(0);
+        if (areRowsLost && supervisors.isNew(first)) {
+            core.discard(first.graph());
+            LOG.warn(
+                    "graph {}: the database no longer has a result that was not recorded yet, so this worker gives up its attempts",
+                    first.graph());
+        }
+        supervisors.receive(first, worker.nanos());
+        frames.stream().skip(1).forEach(this::receive);
+    }
+
+    private void deliver(String graph, ToWorker message) {
+        worker.unrecordedRows().heard(graph, message);
+        core.received(graph, message);
     }
 
     /** Sends what has gathered after a burst of messages. Completions are included only if {@code report} is set. */

@@ -14,6 +14,7 @@ import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.result.ResultSnapshot;
+import io.akkord.execution.rows.FileRows;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.ValueDigest;
@@ -105,13 +106,22 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
 
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) {
         beforeStoring.run();
-        return worker.storeWaits().repeat(task.graphId(), () -> write(task, result, codec));
+        return worker.storeWaits()
+                .repeat(
+                        task.graphId(),
+                        () -> worker.checkpoints().usesDatabase()
+                                ? worker.unrecordedRows().write(task, () -> write(task, result, codec))
+                                : write(task, result, codec));
     }
 
     private Encoded write(TaskRow task, Encoded result, ValueCodec codec) {
         GraphId graph = new GraphId(task.graphId());
-        worker.requireMayStore();
-        if (!worker.hasRoom(result.size())) {
+        CheckpointStore store = worker.checkpoints().fencedBy(graph, task.graph.life);
+        boolean usesDatabase = store.usesDatabase();
+        if (!usesDatabase) {
+            worker.requireMayStore();
+        }
+        if ((!usesDatabase || result.size() > FileRows.MOST_BYTES) && !worker.hasRoom(result.size())) {
             throw new StoreAwayException(
                     "the disk of the checkpoint store or of the spill directory has no room for " + result.size()
                             + " bytes; free up disk space",
@@ -119,7 +129,6 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         }
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
-        CheckpointStore store = worker.checkpoints();
         return store.asIncarnation(graph, task.graph.life, task.task(), bytes, isCurrent -> {
                     Runnable check = () -> {
                         isCurrent.run();

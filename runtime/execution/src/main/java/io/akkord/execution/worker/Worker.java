@@ -38,6 +38,7 @@ public abstract class Worker implements CallingBody.Worker {
     private final ValueCodec codec;
     private final LeaseTimes leases;
     private final StoreWaits storeWaits = new StoreWaits(this::isClosed);
+    private final UnrecordedRows unrecordedRows = new UnrecordedRows(this);
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();
 
@@ -138,13 +139,18 @@ public abstract class Worker implements CallingBody.Worker {
         return known == null ? codec : known.code().codec();
     }
 
+    UnrecordedRows unrecordedRows() {
+        return unrecordedRows;
+    }
+
     protected StoreWaits storeWaits() {
         return storeWaits;
     }
 
-    /** Reads from the checkpoint store. A bucket that is away is waited for here, and the supervisor decides about all other failures. */
+    /** Reads from the checkpoint store. A bucket or a database that is away is waited for here, and the supervisor decides about all other failures. */
     <T> T readStored(String graph, Supplier<T> read) {
-        return checkpoints().isRemote() ? storeWaits.repeat(graph, read) : read.get();
+        return storeWaits.repeat(
+                graph, read, away -> away.isOfDatabase() || checkpoints().isBucket());
     }
 
     private Optional<byte[]> givenValue(String graph, int number) {
@@ -180,6 +186,7 @@ public abstract class Worker implements CallingBody.Worker {
     /** Drops what is here of a graph; its supervisor goes on under the same epoch and lease. */
     protected void dropGraph(String graph) {
         bodies.remove(graph);
+        unrecordedRows.forget(graph);
         results().closeGraph(graph);
     }
 

@@ -54,6 +54,12 @@ public final class NamesCommand implements Callable<Integer> {
             description = "Sets the number of graphs that are resubmitted. Default: ${DEFAULT-VALUE}.")
     private int check = 20_000;
 
+    @Option(
+            names = "--database-size",
+            description =
+                    "Measures instead whether a PostgreSQL journal stops growing. The graphs are workflows with stored replies, and their histories and names are kept only briefly. The benchmark starts its own server.")
+    private boolean databaseSize;
+
     @Mixin
     private RunOptions run = new RunOptions();
 
@@ -70,6 +76,11 @@ public final class NamesCommand implements Callable<Integer> {
         Options.requireAtLeast("--check", check, 1);
         RunDirectory directory = run.directory("names");
         terminal.say("names  " + graphs + " graphs   files: " + directory.path());
+        if (databaseSize) {
+            DatabaseGrowth growth = DatabaseGrowth.measure(graphs, directory.path(), terminal);
+            run.print(terminal, growth.json().put("load", Load.average()), directory);
+            return growth.growing().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        }
         Plan plan = Plan.of(directory.path(), 1).withFlags(JvmFlags.AS_LAUNCHED);
         try (ProcessCluster cluster = ProcessCluster.start(plan)) {
             // The first session of this process loads its classes, which is no part of a coordinator's start.

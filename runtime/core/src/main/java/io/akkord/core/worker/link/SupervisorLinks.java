@@ -106,6 +106,15 @@ public final class SupervisorLinks {
         }
     }
 
+    /** Returns whether the frame begins a link that supersedes the present one of its graph. */
+    public boolean isNew(LocalSupervisorFrame frame) {
+        if (frame.number() != 1 || frame.epoch() < epochs.getOrDefault(frame.graph(), 0L)) {
+            return false;
+        }
+        Link link = links.get(frame.graph());
+        return link == null || link.position().isBefore(Position.of(frame));
+    }
+
     private @Nullable Link open(LocalSupervisorFrame first, long nowNanos) {
         Verdict verdict = history.judge(first);
         if (verdict == Verdict.IGNORE) {

@@ -23,6 +23,7 @@ import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.replay.RunRecord;
 import io.akkord.persistence.replay.StoredEvent;
+import io.akkord.persistence.results.PostgresRows;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.StoredSnapshot;
@@ -216,9 +217,17 @@ public final class JournalOptions {
 
     /** Where the stored results of a graph are. */
     public StoreLocation checkpoints(String graph) {
-        return database().isPresent()
-                ? SettingsReader.checkpoints(coordinator())
-                : checkpointsBeside(graph.isEmpty() ? journal() : journalOf(graph));
+        return database()
+                .map(database -> checkpoints(database, false))
+                .orElseGet(() -> checkpointsBeside(graph.isEmpty() ? journal() : journalOf(graph)));
+    }
+
+    /** Only a command that adds graphs may put the first results into a database. */
+    private StoreLocation checkpoints(PostgresAccess database, boolean addsGraphs) {
+        return PostgresRows.before(
+                SettingsReader.checkpoints(coordinator()),
+                database,
+                addsGraphs && SettingsReader.hasDefaultStore(given()));
     }
 
     /** Where the coordinator's settings say that stored results are, else beside the journal. */
@@ -257,9 +266,9 @@ public final class JournalOptions {
     }
 
     /** What takes a graph out of the journal, or puts it in. */
-    public GraphTransfer transfer(Supplier<Path> journal) {
+    public GraphTransfer transfer(Supplier<Path> journal, boolean isImport) {
         return database()
-                .map(database -> new GraphTransfer(database, checkpoints("")))
+                .map(database -> new GraphTransfer(database, checkpoints(database, isImport)))
                 .orElseGet(() -> new GraphTransfer(journal.get(), checkpointsBeside(journal.get())));
     }
 
@@ -270,7 +279,7 @@ public final class JournalOptions {
         }
         makeJournalIfMissing();
         return database()
-                .map(database -> Restore.into(database, checkpoints("")))
+                .map(database -> Restore.into(database, checkpoints(database, true)))
                 .orElseGet(() -> Restore.into(journal(), checkpoints("")));
     }
 

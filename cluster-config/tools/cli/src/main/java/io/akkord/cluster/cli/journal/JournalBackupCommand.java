@@ -109,7 +109,8 @@ final class JournalBackupCommand implements Callable<Integer> {
                 + HumanFormat.bytes(report.stateBytes()) + " of stream state");
         if (journalOnly) {
             terminal.say("A restore also needs akkord.storage.checkpoints, with "
-                    + HumanFormat.count(report.results(), "stored result"));
+                    + HumanFormat.count(report.results(), "stored result")
+                    + ". Those that a PostgreSQL journal holds are in neither place");
         }
         report.brokenStreams()
                 .forEach(

@@ -56,7 +56,7 @@ final class JournalExportCommand implements Callable<Integer> {
         }
         List<String> leftOut = new ArrayList<>();
         List<String> missingFiles = new ArrayList<>();
-        GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
+        GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()), false)
                 .take(new GraphId(graph.name()), file, leftOut::add, missingFiles::add);
         context.terminal()
                 .say("Wrote " + HumanFormat.count(archive.events().size(), "event") + " and "

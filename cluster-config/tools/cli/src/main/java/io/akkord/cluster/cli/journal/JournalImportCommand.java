@@ -41,7 +41,7 @@ final class JournalImportCommand implements Callable<Integer> {
         options.makeJournalIfMissing();
         String journal = options.place();
         String graph = JournalOptions.graphOf(archive.persistenceId());
-        boolean put = options.transfer(options::journal).put(archive, System.currentTimeMillis());
+        boolean put = options.transfer(options::journal, true).put(archive, System.currentTimeMillis());
         context.terminal()
                 .say(
                         put

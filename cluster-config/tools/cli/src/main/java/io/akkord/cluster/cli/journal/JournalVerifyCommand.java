@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.StreamFigures;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -8,7 +9,9 @@ import io.akkord.cluster.cli.command.StoredGraphConverter;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
@@ -94,8 +97,11 @@ final class JournalVerifyCommand implements Callable<Integer> {
         try (GraphJournal histories = options.open()) {
             JournalCheck.run(histories, wanted, report);
         }
+        StoreLocation store = options.checkpoints("");
         if (options.namesCheckpoints()) {
-            storeCheck(options.checkpoints("")).run(options::open, wanted, report);
+            storeCheck(store).run(options::open, wanted, report);
+        } else if (StoreRows.of(store).isPresent()) {
+            checkRows(store, wanted, report);
         } else {
             context.terminal()
                     .say("Stored results, sent code and the state of streams were not checked; specify"
@@ -106,6 +112,27 @@ final class JournalVerifyCommand implements Callable<Integer> {
                     "the database has no graph \"" + name + "\"; \"akkord journal list\" shows all");
         }
         return summarize("the database", findings);
+    }
+
+    /** What the database lacks may be in a directory that this command was not told of. */
+    private void checkRows(StoreLocation store, Predicate<String> wanted, Consumer<Finding> report) {
+        CheckpointStore results = new CheckpointStore(store);
+        List<Finding> unconfirmed = new ArrayList<>();
+        storeCheck(store).run(options::open, wanted, finding -> {
+            if (finding.verdict() == Finding.Verdict.WHOLE
+                    || (finding instanceof Finding.Checkpoint result
+                            && results.exists(new GraphId(result.graph()), result.task()))) {
+                report.accept(finding);
+            } else {
+                unconfirmed.add(finding);
+            }
+        });
+        if (!unconfirmed.isEmpty()) {
+            context.terminal()
+                    .say(
+                            unconfirmed.size()
+                                    + " stored results, programs or states of streams were not checked, because the database has no intact copy; specify the location of the other files with akkord.storage.checkpoints or --directory");
+        }
     }
 
     static StoreCheck storeCheck(StoreLocation checkpoints) {

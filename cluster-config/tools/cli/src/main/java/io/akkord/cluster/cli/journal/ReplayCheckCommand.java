@@ -77,7 +77,8 @@ public final class ReplayCheckCommand implements Callable<Integer> {
                     access -> read(
                             check,
                             JournalSource.journalOf(access),
-                            source.options().namesCheckpoints()));
+                            source.options().namesCheckpoints()
+                                    || source.options().database().isPresent()));
         }
         exports.forEach(check::ofExport);
         List<Obstacle> obstacles = check.obstacles().stream()
