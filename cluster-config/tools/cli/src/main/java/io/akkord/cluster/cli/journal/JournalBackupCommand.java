@@ -110,7 +110,7 @@ final class JournalBackupCommand implements Callable<Integer> {
         if (journalOnly) {
             terminal.say("A restore also needs akkord.storage.checkpoints, with "
                     + HumanFormat.count(report.results(), "stored result")
-                    + ". Those that a PostgreSQL journal holds are in neither place");
+                    + ". For results that a PostgreSQL journal holds, take a backup without --journal-only");
         }
         report.brokenStreams()
                 .forEach(
