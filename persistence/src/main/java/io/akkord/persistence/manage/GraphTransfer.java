@@ -133,6 +133,7 @@ public final class GraphTransfer {
             if (checkpoints.isAnothers(graph, digests(archive))) {
                 checkpoints.setAside(graph);
             }
+            Reinstatement.of(archive.persistenceId(), archive.events(), checkpoints);
             archive.results().forEach(result -> checkpoints.store(graph, result.task(), result.bytes()));
             archive.files().forEach(file -> file.storeIn(store));
             CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());

@@ -88,6 +88,7 @@ public final class Restore {
         if (to.isAnothers(GraphHistories.graphOf(id), history.stored())) {
             to.setAside(GraphHistories.graphOf(id));
         }
+        Reinstatement.of(id, history.events(), to);
         new ResultCopies(id, to).fetch(from::read, history);
     }
 }

@@ -13,6 +13,7 @@ import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.ClusterClient;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -132,7 +133,12 @@ class PostgresResultsTest {
         String backup = directory.resolve("backup").toString();
         PostgresAccess restored = SharedServer.journal();
         assertWorks(CommandRun.of(
-                "journal", "backup", backup, "--cluster", coordinator.address().toString()));
+                ClusterClient::connect,
+                "journal",
+                "backup",
+                backup,
+                "--cluster",
+                coordinator.address().toString()));
         assertWorks(tool(restored, "restore", backup, "--directory=" + directory.resolve("tool")));
         int expected = Arrays.hashCode(bytes(REPLY)) + REPLY;
 
@@ -230,6 +236,7 @@ class PostgresResultsTest {
         execute(JOURNAL, "DELETE FROM %s.stored_file WHERE folder = '" + name + "' AND " + isLost);
         execute(JOURNAL, "DROP SEQUENCE %s.refused CASCADE");
 
+        await(() -> count(JOURNAL, "%s.graph_state WHERE ended_millis > 0 AND graph = '" + name + "'") > 0);
         assertThat(graph.await()).isEqualTo(bytes(REPLY));
         assertThat(files(name)).isOne();
         assertThat(BEGUN.availablePermits()).isEqualTo(isLost ? 1 : 0);

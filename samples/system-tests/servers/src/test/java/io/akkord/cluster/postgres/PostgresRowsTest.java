@@ -3,15 +3,20 @@ package io.akkord.cluster.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.actors.node.DatabaseCode;
 import io.akkord.api.GraphId;
 import io.akkord.core.await.Given;
+import io.akkord.core.protocol.CodePart;
 import io.akkord.core.supervisor.host.GraphFiles;
 import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.CodeFiles;
 import io.akkord.execution.checkpoint.GivenValues;
 import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.execution.checkpoint.ResultLocation;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreLocation;
+import io.akkord.execution.code.CodeStore;
+import io.akkord.execution.code.SharedCode;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -19,9 +24,12 @@ import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.results.PostgresRows;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
@@ -156,5 +164,27 @@ class PostgresRowsTest {
         assertThatThrownBy(() -> store.read(GRAPH, 1)).isInstanceOf(StoreAwayException.class);
         assertThatThrownBy(() -> store.store(GRAPH, 2, SMALL)).isInstanceOf(StoreAwayException.class);
         assertThat(directory).isEmptyDirectory();
+    }
+
+    private SharedCode code(String disk) {
+        return new DatabaseCode(
+                place(disk, true),
+                CodeStore.among(directory.resolve(disk)),
+                new CodeStore(directory.resolve(disk + "-code")),
+                false);
+    }
+
+    @Test
+    void sentCodeReachesANodeWithAnotherDisk() throws Exception {
+        String hash =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(SMALL));
+        assertThat(code("a").lacking(List.of(hash))).containsExactly(hash);
+
+        code("a").take(new CodePart(hash, 1, 0, true, SMALL));
+        code("b").copy(hash, directory.resolve("copy.jar"));
+
+        assertThat(code("b").lacking(List.of(hash))).isEmpty();
+        assertThat(directory.resolve("copy.jar")).hasBinaryContent(SMALL);
+        assertThat(new CodeFiles(place("b", false)).read(hash, 0)).contains(SMALL);
     }
 }

@@ -39,6 +39,11 @@ class PostgresStatementsTest {
     void aNamedGraphWithOneEffectTakesFewStatements() {
         assertThat(node.akkord().compute("one-effect", step(1))).isZero();
         assertThat(statements("one-effect")).hasSize(STATEMENTS_PER_GRAPH);
+        // One looks for results of an earlier graph with this name. Nothing waits for the other, which undoes a
+        // deletion.
+        assertThat(CountingDriver.statementsWith("one-effect"))
+                .filteredOn(sql -> sql.contains("stored_file"))
+                .hasSizeBetween(1, 2);
     }
 
     /** A step takes a second commit if the machine stalls it, so the best sample counts. */
@@ -57,7 +62,7 @@ class PostgresStatementsTest {
     /** The entry of a resting graph is written later, in a statement that graphs share. */
     private static List<String> statements(String graph) {
         return CountingDriver.statementsWith(graph).stream()
-                .filter(sql -> !sql.contains("graph_index AS old SELECT"))
+                .filter(sql -> !sql.contains("graph_index AS old SELECT") && !sql.contains("stored_file"))
                 .toList();
     }
 
