@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** The size of each table of a PostgreSQL journal with a short retention, after each tenth of many workflows. */
+/** The size of each table and index of a PostgreSQL journal with a short retention, after each tenth of many workflows. */
 record DatabaseGrowth(int workflows, Map<String, List<Size>> tables) {
 
     private static final int SAMPLES = 10;
@@ -31,7 +31,7 @@ record DatabaseGrowth(int workflows, Map<String, List<Size>> tables) {
     private static final long NEGLIGIBLE_BYTES = 1 << 20;
     private static final String RETENTION = "akkord.journal { keep-graphs = 200, keep-named-for = 10s }";
 
-    /** The bytes include indexes, large values and dead rows. */
+    /** The bytes include large values and dead rows. */
     record Size(long bytes, long rows) {}
 
     static DatabaseGrowth measure(int workflows, Path directory, Terminal terminal) throws Exception {
@@ -92,13 +92,24 @@ record DatabaseGrowth(int workflows, Map<String, List<Size>> tables) {
                 connection, "SELECT tablename FROM pg_tables WHERE schemaname = '%s'", row -> row.getString(1))) {
             Size size = schema.query(
                             connection,
-                            "SELECT pg_total_relation_size('%1$s." + table + "'), count(*) FROM %1$s." + table,
+                            "SELECT pg_table_size('%1$s." + table + "'), count(*) FROM %1$s." + table,
                             row -> new Size(row.getLong(1), row.getLong(2)))
                     .get(0);
-            tables.computeIfAbsent(table, first -> new ArrayList<>()).add(size);
-            total += size.bytes();
+            total += add(table, size);
+            for (Map.Entry<String, Long> index : schema.query(
+                    connection,
+                    "SELECT indexrelname, pg_relation_size(indexrelid) FROM pg_stat_user_indexes WHERE schemaname = '%s' AND relname = ?",
+                    row -> Map.entry(row.getString(1), row.getLong(2)),
+                    table)) {
+                total += add(index.getKey(), new Size(index.getValue(), size.rows()));
+            }
         }
         return total;
+    }
+
+    private long add(String relation, Size size) {
+        tables.computeIfAbsent(relation, first -> new ArrayList<>()).add(size);
+        return size.bytes();
     }
 
     List<String> growing() {
