@@ -38,6 +38,12 @@
       <version>${spring-boot-4.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>6.2.19</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -10,7 +10,9 @@ import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.loop.EventLoop;
 import io.akkord.execution.loop.LoopProcess;
 import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.outbox.TrackedConnection;
 import io.akkord.persistence.schema.StoredEventCodec;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
@@ -185,5 +187,15 @@ public final class TestSession extends InlineSession {
      */
     public void killWorkerIn(Predicate<String> keys) {
         cluster.lostCompletions().loseOnceIn(keys);
+    }
+
+    /**
+     * Wraps a connection to any database, or a mock, so that {@link #inTransaction} accepts it in a test or inline session.
+     * Its {@code commit} method delivers the requests, and throws {@link io.akkord.api.GraphRejectedException} if one is
+     * refused. Its {@code rollback} methods discard them.
+     */
+    @Experimental
+    public static Connection track(Connection connection) {
+        return TrackedConnection.of(connection);
     }
 }

@@ -34,6 +34,7 @@ import io.akkord.actors.membership.WorkerDirectory;
 import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TransferChannel;
+import io.akkord.actors.outbox.NodeOutbox;
 import io.akkord.actors.serialization.FormerProtocols;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Environment;
@@ -123,6 +124,9 @@ public final class NodeRuntime implements AutoCloseable {
                 new AdminEndpoint.Node(
                         settings, directory, host, transferPort(host), inspection, index, graphs::search));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
+        if (index.isPresent() && JournalIndex.isInDatabase(system)) {
+            NodeOutbox.of(system).startRelay(gateway);
+        }
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
         this.session = before.map(earlier -> earlier.session)

@@ -8,6 +8,7 @@ import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
 import io.akkord.actors.membership.ActorTimers;
 import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.outbox.NodeOutbox;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
@@ -236,7 +237,10 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         @Override
         public void tell(String graph, GraphCommand command) {
             boolean mayWake = hasTicked && !leftovers.isWaiting(graph);
-            if (mayWake || !(command instanceof GraphCommand.WakeGraph)) {
+            if (command instanceof GraphCommand.PruneGraph) {
+                NodeOutbox.of(context.getSystem()).unlessPending(graph, () -> Supervisors.get(context.getSystem())
+                        .tell(graph, command));
+            } else if (mayWake || !(command instanceof GraphCommand.WakeGraph)) {
                 Supervisors.get(context.getSystem()).tell(graph, command);
             }
         }

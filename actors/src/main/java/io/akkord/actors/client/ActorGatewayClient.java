@@ -52,6 +52,11 @@ final class ActorGatewayClient extends GatewayClient {
         return !isClosed() && gateways.isOwnAndRunning();
     }
 
+    @Override
+    protected boolean hasDurableJournal() {
+        return true;
+    }
+
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
         gateways = new ActorGateways(system, others, this::refuse);
         system.getWhenTerminated().thenRun(this::askAgain);

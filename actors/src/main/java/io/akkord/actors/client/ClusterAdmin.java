@@ -13,6 +13,7 @@ import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.execution.transfer.Intake;
+import io.akkord.persistence.outbox.OutboxRow;
 import io.akkord.persistence.store.JournalStore;
 import java.time.Duration;
 import java.util.List;
@@ -107,4 +108,7 @@ public interface ClusterAdmin extends GraphPage.Source {
      * @throws io.akkord.api.GraphRejectedException if it stays
      */
     void prune(GraphId graph, boolean keepsName);
+
+    /** Returns the last row of the outbox below an id, for a backup. */
+    Optional<OutboxRow> outboxRowBelow(long id);
 }

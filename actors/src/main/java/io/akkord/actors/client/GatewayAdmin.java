@@ -20,6 +20,7 @@ import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -29,6 +30,7 @@ import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
+import io.akkord.persistence.outbox.OutboxRow;
 import io.akkord.persistence.store.JournalStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -265,6 +267,30 @@ final class GatewayAdmin implements ClusterAdmin {
                 client -> new GatewayCommand.PruneHistory(graph.value(), client), Duration.ofSeconds(3)));
         if (!(reply instanceof ClientReply.Deleted)) {
             throw ResultFetcher.exception(reply);
+        }
+    }
+
+    @Override
+    public Optional<OutboxRow> outboxRowBelow(long id) {
+        if (!Results.await(gateway.version().supports(ClusterFeature.OUTBOX))) {
+            return Optional.empty();
+        }
+        List<byte[]> parts = new ArrayList<>();
+        while (true) {
+            int next = parts.size();
+            ClientReply reply = Results.await(gateway.askGateway(
+                    client -> new GatewayCommand.ReadOutbox(id, next, client), Duration.ofSeconds(10)));
+            if (!(reply instanceof ClientReply.OutboxPart part)) {
+                throw ResultFetcher.exception(reply);
+            }
+            if (part.id() == 0) {
+                return Optional.empty();
+            }
+            parts.add(part.bytes());
+            if (part.last()) {
+                // The parts do not fit together if the row was delivered or refused meanwhile.
+                return OutboxRow.decode(SegmentCodec.join(parts)).or(() -> outboxRowBelow(id));
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
+import io.akkord.actors.outbox.NodeOutbox;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.RefusingReplies;
@@ -90,6 +91,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                 .onMessage(GatewayCommand.AskToLeave.class, this::onAskToLeave)
                 .onMessage(GatewayCommand.OfferCode.class, this::onCode)
                 .onMessage(GatewayCommand.StoreCode.class, this::onCode)
+                .onAnyMessage(this::onOutbox)
                 .build();
     }
 
@@ -113,14 +115,36 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     /** Only a coordinator can free a name. Without an answer the client asks again. */
     private Behavior<GatewayCommand> onDelete(GatewayCommand.DeleteGraph delete) {
+        Runnable deletion = () ->
+                requests.delete(delete, (graph, then) -> freeName(index.orElseThrow(), graph, delete.replyTo(), then));
+        return atCoordinator(delete, () -> outbox().unlessPending(delete.graph(), deletion));
+    }
+
+    /** One handler takes all three commands, so that a session without transactions never loads their classes. */
+    private Behavior<GatewayCommand> onOutbox(GatewayCommand command) {
+        if (command instanceof GatewayCommand.UseOutbox use) {
+            return atCoordinator(use, () -> outbox().use(use));
+        } else if (command instanceof GatewayCommand.FindStart find) {
+            return atCoordinator(find, () -> outbox().find(find));
+        } else if (command instanceof GatewayCommand.ReadOutbox read) {
+            return atCoordinator(read, () -> outbox().read(read));
+        }
+        return Behaviors.unhandled();
+    }
+
+    private NodeOutbox outbox() {
+        return NodeOutbox.of(getContext().getSystem());
+    }
+
+    private Behavior<GatewayCommand> atCoordinator(GatewayCommand command, Runnable action) {
         if (index.isPresent()) {
-            requests.delete(delete, (graph, then) -> freeName(index.get(), graph, delete.replyTo(), then));
+            action.run();
             return this;
         }
         List<Address> coordinators = Members.coordinators(getContext().getSystem());
         if (!coordinators.isEmpty()) {
             Address any = coordinators.get(ThreadLocalRandom.current().nextInt(coordinators.size()));
-            VersionAnnouncement.gateway(getContext().getSystem(), any).tell(delete);
+            VersionAnnouncement.gateway(getContext().getSystem(), any).tell(command);
         }
         return this;
     }
@@ -136,8 +160,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private Behavior<GatewayCommand> onPrune(GatewayCommand.PruneHistory prune) {
-        requests.prune(prune);
-        return this;
+        return atCoordinator(prune, () -> outbox().unlessPending(prune.graph(), () -> requests.prune(prune)));
     }
 
     private <R> void ask(Consumer<Recipient<R>> question, Duration timeout, Consumer<Optional<R>> then) {

@@ -89,7 +89,9 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
         }
         return request instanceof GatewayCommand.ToGraph to
                 ? isRead(to.command()) && !delayedByGraph.containsKey(to.graph())
-                : request instanceof GatewayCommand.ListAll || request instanceof GatewayCommand.ListIds;
+                : request instanceof GatewayCommand.ListAll
+                        || request instanceof GatewayCommand.ListIds
+                        || request instanceof GatewayCommand.FindStart;
     }
 
     private static boolean isRead(GraphCommand command) {

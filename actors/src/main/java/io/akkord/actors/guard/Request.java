@@ -75,6 +75,12 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             return new Request(Action.VIEW, "", list.replyTo());
         } else if (command instanceof GatewayCommand.ListIds list) {
             return new Request(Action.VIEW, "", list.replyTo());
+        } else if (command instanceof GatewayCommand.UseOutbox use) {
+            return new Request(use.signal() ? Action.SIGNAL : Action.SUBMIT, use.graph(), use.replyTo());
+        } else if (command instanceof GatewayCommand.FindStart find) {
+            return new Request(Action.VIEW, "", find.replyTo());
+        } else if (command instanceof GatewayCommand.ReadOutbox read) {
+            return new Request(Action.READ_JOURNAL, "the outbox", read.replyTo());
         } else if (command instanceof GatewayCommand.AskToLeave ask) {
             return new Request(Action.DRAIN, ask.node(), ask.replyTo());
         } else if (command instanceof GatewayCommand.OfferCode offer) {

@@ -15,13 +15,16 @@ public final class JournalIndex implements Extension {
     private final GraphIndex index;
 
     private JournalIndex(ActorSystem<?> system) {
-        boolean isInDatabase = system.settings()
+        this.index = isInDatabase(system)
+                ? new PostgresIndex(system)
+                : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
+    }
+
+    public static boolean isInDatabase(ActorSystem<?> system) {
+        return system.settings()
                 .config()
                 .getString("akka.persistence.journal.plugin")
                 .endsWith("." + JournalBackend.POSTGRESQL.word());
-        this.index = isInDatabase
-                ? new PostgresIndex(system)
-                : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
     }
 
     /** The first call starts the journal, and must come before anything of the actor system persists. */

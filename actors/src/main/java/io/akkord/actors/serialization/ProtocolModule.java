@@ -26,6 +26,9 @@ final class ProtocolModule extends SimpleModule {
             @JsonSubTypes.Type(value = GatewayCommand.ListIds.class, name = "ListIds"),
             @JsonSubTypes.Type(value = GatewayCommand.OfferCode.class, name = "OfferCode"),
             @JsonSubTypes.Type(value = GatewayCommand.StoreCode.class, name = "StoreCode"),
+            @JsonSubTypes.Type(value = GatewayCommand.UseOutbox.class, name = "UseOutbox"),
+            @JsonSubTypes.Type(value = GatewayCommand.FindStart.class, name = "FindStart"),
+            @JsonSubTypes.Type(value = GatewayCommand.ReadOutbox.class, name = "ReadOutbox"),
             @JsonSubTypes.Type(value = GatewayCommand.Coordinate.class, name = "Coordinate")
         })
         GatewayCommand command();

@@ -134,6 +134,9 @@ public final class RemoteMessages {
         all.add(new GatewayCommand.Coordinate(request(), recipient(refs, "client")));
         all.add(new CatalogueCommand.ToArbiter(request(), recipient(refs, "client")));
         all.add(new GatewayCommand.ListIds("report-", true, "report-7", recipient(refs, "client")));
+        all.add(new GatewayCommand.UseOutbox("order-7", true, false, recipient(refs, "client")));
+        all.add(new GatewayCommand.FindStart("order-7", recipient(refs, "client")));
+        all.add(new GatewayCommand.ReadOutbox(9, 1, recipient(refs, "client")));
         all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), recipient(refs, "client")));
         all.add(new GatewayCommand.StoreCode(new CodePart("ab", -7, 2, true, bytes(9)), recipient(refs, "client")));
         all.add(new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1));
@@ -297,6 +300,9 @@ public final class RemoteMessages {
                 new ClientReply.Coordinated(
                         new Reply(7, 3, -5, List.of(new Answer(2, Answer.Outcome.DONE, 9, new byte[] {1})))),
                 new ClientReply.GraphIds(List.of("a", "b")),
+                new ClientReply.OutboxPlace("akkord", "shop 17"),
+                new ClientReply.StartPending(true, false),
+                new ClientReply.OutboxPart(8, new byte[] {1, 2}, true),
                 new ClientReply.ResultInline(bytes(99)),
                 new ClientReply.ResultAt("host", 4711, "g-1", 12),
                 new ClientReply.ResultFailed(

@@ -1,7 +1,9 @@
 package io.akkord.spring;
 
 import io.akkord.Akkord;
+import io.akkord.api.Outbox;
 import io.akkord.api.Session;
+import io.akkord.api.internal.view.SessionOutbox;
 import io.akkord.cluster.classpath.JacksonVersion;
 import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.node.AkkordNode;
@@ -19,6 +21,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -68,6 +71,14 @@ public final class AkkordAutoConfiguration {
             lifecycle.joinBy(() -> AkkordNode.start(settings.ofWorker(), "worker"));
         }
         return InjectedSession.of(ProgramClasses.startWith(beans, () -> open(settings, program)));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnClass(name = "org.springframework.jdbc.datasource.ConnectionHolder")
+    @ConditionalOnSingleCandidate(Session.class)
+    Outbox akkordOutbox(Session session) {
+        return new SessionOutbox(session, SpringTransaction::current);
     }
 
     private static Session open(SpringSettings settings, Class<?> program) {

@@ -2,7 +2,9 @@ package io.akkord.api;
 
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.api.internal.Updates;
+import io.akkord.api.internal.view.SessionOutbox;
 import io.akkord.api.internal.view.SessionView;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -682,6 +684,25 @@ public interface Session extends AutoCloseable {
     default <T> T continueAsNew(Task<T> next) {
         throw new IllegalStateException(
                 "only a workflow method can continue as a new run; call Session.current().continueAsNew(...) in it");
+    }
+
+    /**
+     * Returns an outbox whose starts and signals take effect exactly if the transaction of a connection commits.
+     *
+     * <pre>{@code
+     * static void place(Session akkord, java.sql.Connection connection) throws java.sql.SQLException {
+     *   connection.setAutoCommit(false);
+     *   akkord.inTransaction(connection).submit("order-7", Task.awaiting("paid", String.class));
+     *   connection.commit();
+     * }
+     * }</pre>
+     *
+     * @param connection a connection to the PostgreSQL database of the journal, with auto-commit turned off. Akkord never
+     *     commits, rolls back or closes it
+     */
+    @Experimental
+    default Outbox inTransaction(Connection connection) {
+        return SessionOutbox.of(this, connection);
     }
 
     /** Returns the locks, variables, queues and events that are shared across this session's cluster. */

@@ -1,7 +1,11 @@
 package io.akkord.cluster.node;
 
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
+import io.akkord.api.Task;
+import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 
@@ -23,5 +27,16 @@ public interface ForwardingSession extends Session, RuntimeSession {
     @Override
     default Sharing sharing() {
         return RuntimeSession.of(inner()).sharing();
+    }
+
+    @Override
+    default void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
+        RuntimeSession.of(inner()).submitInTransaction(transaction, task, options);
+    }
+
+    @Override
+    default void signalInTransaction(
+            ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
+        RuntimeSession.of(inner()).signalInTransaction(transaction, graph, name, value, key);
     }
 }

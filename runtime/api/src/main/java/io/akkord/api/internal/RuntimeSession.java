@@ -1,8 +1,11 @@
 package io.akkord.api.internal;
 
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
+import io.akkord.api.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -48,5 +51,16 @@ public interface RuntimeSession {
     /** Waits for a limited time by the session's clock, and returns whether the stage is done. */
     default boolean await(CompletionStage<?> stage, Duration limit) {
         return Results.awaitAny(List.of(stage), limit);
+    }
+
+    /** Starts a named graph if the transaction commits. */
+    default void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
+        throw new UnsupportedOperationException("this session does not implement inTransaction");
+    }
+
+    /** Sends a signal if the transaction commits. */
+    default void signalInTransaction(
+            ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
+        throw new UnsupportedOperationException("this session does not implement inTransaction");
     }
 }

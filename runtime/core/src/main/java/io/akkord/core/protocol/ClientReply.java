@@ -110,4 +110,13 @@ public sealed interface ClientReply {
      * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
      */
     record TaskKeys(long life, int[] tasks, List<String> keys) implements ClientReply {}
+
+    /** @param database identifies the journal's database and the present run of its server */
+    record OutboxPlace(String schema, String database) implements ClientReply {}
+
+    /** @param possible whether the cluster has an outbox at all */
+    record StartPending(boolean possible, boolean pending) implements ClientReply {}
+
+    /** @param id the id of the row, or 0 if there is none */
+    record OutboxPart(long id, byte[] bytes, boolean last) implements ClientReply {}
 }

@@ -54,6 +54,20 @@ public sealed interface GatewayCommand {
     /** One of the others, from a client that proves its name. Only clients with a token or a user's certificate send it. */
     record Signed(Pass pass, GatewayCommand command) implements GatewayCommand {}
 
+    /**
+     * A client is about to put a request into the outbox. Answer: {@link ClientReply.OutboxPlace}, or Refused.
+     *
+     * @param verifies whether the coordinator must ask its database for the place, instead of remembering it
+     */
+    record UseOutbox(String graph, boolean signal, boolean verifies, Recipient<ClientReply> replyTo)
+            implements GatewayCommand {}
+
+    /** Asks whether the start of a graph is in the outbox. Answer: {@link ClientReply.StartPending}. */
+    record FindStart(String graph, Recipient<ClientReply> replyTo) implements GatewayCommand {}
+
+    /** Reads a part of the outbox's last row below an id, for a backup. Answer: {@link ClientReply.OutboxPart}. */
+    record ReadOutbox(long below, int part, Recipient<ClientReply> replyTo) implements GatewayCommand {}
+
     /** Messages that stay on the node. */
     non-sealed interface Local extends GatewayCommand {}
 }

@@ -19,6 +19,7 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskSearch;
@@ -387,4 +388,15 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     /** Does nothing: the session ends with its task. */
     @Override
     public void close() {}
+
+    @Override
+    public void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
+        RuntimeSession.of(outer()).submitInTransaction(transaction, task, options);
+    }
+
+    @Override
+    public void signalInTransaction(
+            ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
+        RuntimeSession.of(outer()).signalInTransaction(transaction, graph, name, value, key);
+    }
 }

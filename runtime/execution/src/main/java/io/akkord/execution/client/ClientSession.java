@@ -14,6 +14,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.core.await.ScheduleState;
@@ -214,6 +215,19 @@ public abstract class ClientSession implements Session, RuntimeSession {
                                 name,
                                 value,
                                 graphEncoder(ClusterVersion.NEWEST)));
+    }
+
+    @Override
+    public void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
+        refuseHelperThread(() -> true);
+        graphs.submitInTransaction(transaction, task, options);
+    }
+
+    @Override
+    public void signalInTransaction(
+            ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
+        refuseHelperThread(() -> true);
+        requests.signalInTransaction(transaction, graph, key, name, value, encoder());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.access.Pass;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -145,6 +146,11 @@ public abstract class GatewayClient implements AutoCloseable {
         return false;
     }
 
+    /** Whether the journal outlives the process, so that it may have an outbox. */
+    protected boolean hasDurableJournal() {
+        return false;
+    }
+
     /** Repeats all open questions at once, because they are known to be lost. */
     public void askAgain() {
         openQuestions().forEach(this::tryOnce);
@@ -247,7 +253,18 @@ public abstract class GatewayClient implements AutoCloseable {
     }
 
     public CompletionStage<ClientReply> ask(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
-        return askGateway(client -> new GatewayCommand.ToGraph(graph, question.apply(client)), TRY);
+        return afterStart(graph, () -> ask(graph, question, TRY));
+    }
+
+    /** A graph whose start is committed must not be reported as unknown, so the question is repeated after its delivery. */
+    private CompletionStage<ClientReply> afterStart(String graph, Supplier<CompletionStage<ClientReply>> question) {
+        return question.get()
+                .thenCompose(reply -> OutboxDelivery.mayPrecedeStart(reply)
+                        ? new OutboxClient(this)
+                                .awaitStart(graph)
+                                .thenCompose(mayExist ->
+                                        mayExist ? question.get() : CompletableFuture.completedFuture(reply))
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /** As {@link #ask}, but a cluster that is merely busy slows the caller down instead of failing it. */
@@ -264,8 +281,12 @@ public abstract class GatewayClient implements AutoCloseable {
 
     /** As {@link #ask}, for answers that come when something has happened: waits for ever, asking again now and then. */
     public CompletionStage<ClientReply> await(String graph, Function<Recipient<ClientReply>, GraphCommand> question) {
-        return toGateway(
-                client -> new GatewayCommand.ToGraph(graph, question.apply(client)), LONG_TRY, Persistence.ENDLESS);
+        return afterStart(
+                graph,
+                () -> toGateway(
+                        client -> new GatewayCommand.ToGraph(graph, question.apply(client)),
+                        LONG_TRY,
+                        Persistence.ENDLESS));
     }
 
     /** As {@link #await}, but fails if nothing has happened after one long try. */

@@ -10,6 +10,7 @@ import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.core.await.OutsideValues;
@@ -18,6 +19,7 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.name.UserNames;
+import io.akkord.core.outbox.OutboxRequest;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -46,6 +48,24 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                 name,
                 triesOf(value, key.map(GeneratedKeys::isForgettable).orElse(true)),
                 bytes);
+    }
+
+    void signalInTransaction(
+            ApplicationTransaction transaction,
+            GraphId graph,
+            String key,
+            String name,
+            Object value,
+            ValueEncoder encoder) {
+        new OutboxClient(gateway)
+                .add(
+                        transaction,
+                        graph,
+                        new OutboxRequest.Signal(
+                                OutsideValues.signalId(name, key),
+                                name,
+                                Supertypes.of(value),
+                                OutsideValues.signal(name, value, encoder)));
     }
 
     private SignalTries triesOf(Object value, boolean isForgettable) {

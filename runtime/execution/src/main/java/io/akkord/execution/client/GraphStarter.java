@@ -14,15 +14,18 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.access.StreamOwnership;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.message.DurationText;
+import io.akkord.core.outbox.OutboxRequest;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.operation.OperationEncoder;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -221,6 +225,19 @@ final class GraphStarter {
                 early,
                 this::program);
         return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()), isWanted);
+    }
+
+    void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
+        GraphId id = names.of(options, PREFIX);
+        SubmissionTerms terms = sharing.termsOf(id, options, false);
+        GraphSegment segment = new GraphCompiler(encoders.apply(ClusterVersion.NEWEST), options)
+                .extend(Graph.of(task).outputs());
+        GraphSpans.submit(id, segment, traced -> {
+            OutboxRequest start = new OutboxRequest.Start(
+                    terms.options().withoutId(), terms.inheritedPool(), incarnationOf(id), SegmentCodec.encode(traced));
+            new OutboxClient(gateway).add(transaction, id, start);
+            return CompletableFuture.completedStage(id);
+        });
     }
 
     private static GraphSegment labelled(GraphSegment segment) {

@@ -2,7 +2,9 @@ package io.akkord.execution.client;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.ReplyInbox;
@@ -24,6 +26,7 @@ public final class StatusWatch {
     private final Consumer<GraphStatus> listener;
     private final Consumer<AkkordException> lost;
     private final AtomicBoolean isFinished = new AtomicBoolean();
+    private final AtomicBoolean isSearching = new AtomicBoolean();
     private volatile Optional<ReplyInbox> inbox = Optional.empty();
     private volatile @Nullable GraphStatus last;
     private volatile boolean isAnswered = true;
@@ -76,13 +79,27 @@ public final class StatusWatch {
         if (!(reply instanceof ClientReply.Status known)) {
             fail(ResultFetcher.exception(reply));
         } else if (known.status().epoch() == 0) {
-            fail(ResultFetcher.unknown(known.status().id()));
+            onUnknown(known.status().id());
         } else if (!isFinished.get() && !known.status().equals(last)) {
             last = known.status();
             if (known.status().state().isFinal()) {
                 finish();
             }
             call(() -> listener.accept(known.status()));
+        }
+    }
+
+    /** The start of the graph may still be in the outbox. If it was, the next renewal of the subscription finds the graph. */
+    private void onUnknown(GraphId id) {
+        if (last != null || !gateway.hasDurableJournal()) {
+            fail(ResultFetcher.unknown(id));
+        } else if (isSearching.compareAndSet(false, true)) {
+            gateway.ask(graph, GraphCommand.GetStatus::new).whenComplete((reply, silence) -> {
+                isSearching.set(false);
+                if (reply != null && OutboxDelivery.mayPrecedeStart(reply)) {
+                    fail(ResultFetcher.unknown(id));
+                }
+            });
         }
     }
 

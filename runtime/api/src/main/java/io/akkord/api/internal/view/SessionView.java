@@ -30,7 +30,8 @@ public final class SessionView implements InvocationHandler {
 
     private static final ThreadLocal<@Nullable Context> CURRENT =
             TaskLocals.register(new ThreadLocal<@Nullable Context>());
-    private static final Set<String> KEEPERS = Set.of("entity", "withPool", "withPriority", "withWeight");
+    private static final Set<String> KEEPERS =
+            Set.of("entity", "inTransaction", "withPool", "withPriority", "withWeight");
 
     private final Session inner;
     private final Context context;

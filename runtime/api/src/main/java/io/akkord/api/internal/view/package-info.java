@@ -1,6 +1,6 @@
 /**
- * Views of sessions, which pass a pool, a priority and a weight on to new graphs. They are not API. A view is safe for the
- * same threads as its session.
+ * Views of sessions, which pass a pool, a priority, a weight or a transaction on to requests. They are not API. A view is
+ * safe for the same threads as its session.
  */
 @NullMarked
 package io.akkord.api.internal.view;

@@ -1,0 +1,47 @@
+package io.akkord.core.outbox;
+
+import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.protocol.ClientReply;
+import java.time.Duration;
+
+/** The outcome of one try to deliver a request. Only a lasting refusal by its graph ends the tries. */
+public record OutboxDelivery(Outcome outcome, String problem) {
+
+    public static final OutboxDelivery UNANSWERED = new OutboxDelivery(Outcome.POSTPONED, "its graph has not answered");
+
+    public enum Outcome {
+        DELIVERED,
+        POSTPONED,
+        REFUSED
+    }
+
+    /** Judges the reply to the last part of a request. */
+    public static OutboxDelivery of(ClientReply reply) {
+        if (reply instanceof ClientReply.Accepted accepted) {
+            return accepted.status().epoch() == 0
+                    ? new OutboxDelivery(Outcome.REFUSED, "there is no graph with this name")
+                    : new OutboxDelivery(Outcome.DELIVERED, "");
+        }
+        if (reply instanceof ClientReply.Refused refused) {
+            boolean mayPass = refused.attributes().get(AttributeKeys.TEMPORARY).orElse(false)
+                    || refused.attributes().get(AttributeKeys.MIXED_PARTS).orElse(false);
+            return new OutboxDelivery(mayPass ? Outcome.POSTPONED : Outcome.REFUSED, refused.message());
+        }
+        return reply instanceof ClientReply.Damaged damaged
+                ? new OutboxDelivery(Outcome.POSTPONED, damaged.message())
+                : UNANSWERED;
+    }
+
+    /** Whether a graph would give this reply while its start is still in the outbox. */
+    public static boolean mayPrecedeStart(ClientReply reply) {
+        return reply instanceof ClientReply.ResultMissing
+                || (reply instanceof ClientReply.Status known && known.status().epoch() == 0)
+                || (reply instanceof ClientReply.Accepted accepted
+                        && accepted.status().epoch() == 0);
+    }
+
+    /** Returns the pause before the next look for a commit or a delivery that has been expected for so long. */
+    public static Duration pauseAfter(long nanos) {
+        return Duration.ofMillis(Math.min(5_000, Math.max(10, nanos / 4_000_000)));
+    }
+}
