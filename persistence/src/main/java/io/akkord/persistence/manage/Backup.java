@@ -19,6 +19,7 @@ import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
 import io.akkord.persistence.leveldb.LevelDbVersion;
+import io.akkord.persistence.outbox.OutboxBackup;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.HistoryChangedException;
@@ -149,6 +150,11 @@ public final class Backup {
     private Report write(Supplier<GraphJournal> journal) throws IOException {
         Path copy = directory.resolve("journal");
         Files.createDirectory(spools());
+        OutboxBackup outbox = OutboxBackup.beside(copy);
+        outbox.copy(cluster::outboxRowBelow);
+        for (Map.Entry<String, GraphId> program : outbox.programs().entrySet()) {
+            code.add(program.getValue(), program.getKey());
+        }
         try (LevelDbRewriter.NewJournal target = new LevelDbRewriter.NewJournal(copy)) {
             for (int listing = 0; listing < LISTINGS; listing++) {
                 copyNew(journal, target);

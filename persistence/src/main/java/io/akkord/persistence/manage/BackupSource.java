@@ -1,6 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.persistence.outbox.OutboxRow;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,4 +26,9 @@ public interface BackupSource extends Backup.ResultSource {
 
     /** See {@link io.akkord.execution.checkpoint.CodeFiles#read}. */
     Optional<byte[]> codePart(String hash, long offset);
+
+    /** Returns the last row of the outbox below an id. */
+    default Optional<OutboxRow> outboxRowBelow(long id) {
+        return Optional.empty();
+    }
 }

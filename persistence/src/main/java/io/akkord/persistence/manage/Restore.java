@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.leveldb.LevelDbVersion;
+import io.akkord.persistence.outbox.OutboxBackup;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
@@ -12,8 +13,11 @@ import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a {@link Backup} into an empty journal and its checkpoint store. The files are copied first, and the histories then appear
@@ -25,8 +29,15 @@ public final class Restore {
     private final Supplier<HistoryEdit> edits;
     private final StoredVersion version;
     private final StoreLocation checkpoints;
+    private final @Nullable PostgresAccess database;
 
-    private Restore(String place, Supplier<HistoryEdit> edits, StoredVersion version, StoreLocation checkpoints) {
+    private Restore(
+            String place,
+            Supplier<HistoryEdit> edits,
+            StoredVersion version,
+            StoreLocation checkpoints,
+            @Nullable PostgresAccess database) {
+        this.database = database;
         this.place = place;
         this.edits = edits;
         this.version = version;
@@ -35,12 +46,16 @@ public final class Restore {
 
     public static Restore into(Path journal, StoreLocation checkpoints) {
         return new Restore(
-                journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints);
+                journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints, null);
     }
 
     public static Restore into(PostgresAccess database, StoreLocation checkpoints) {
         return new Restore(
-                database.toString(), () -> PostgresEdit.open(database), new PostgresSchema(database), checkpoints);
+                database.toString(),
+                () -> PostgresEdit.open(database),
+                new PostgresSchema(database),
+                checkpoints,
+                database);
     }
 
     /**
@@ -70,12 +85,17 @@ public final class Restore {
                     files.add(GraphHistories.graphOf(id), history.programs());
                 }
             }
+            OutboxBackup outbox = OutboxBackup.beside(journal);
+            for (Map.Entry<String, GraphId> program : outbox.programs().entrySet()) {
+                files.add(program.getValue(), List.of(program.getKey()));
+            }
             files.all().forEach(file -> file.storeIn(checkpoints));
             backup.forEachName(name -> edit.name(GraphId.ofKey(name.key()), Optional.of(name)));
             int needed = new LevelDbVersion(journal).read();
             if (needed > version.read()) {
                 version.raise(needed);
             }
+            outbox.restore(Optional.ofNullable(database));
             edit.apply();
             return backup.persistenceIds().stream()
                     .filter(GraphHistories::isGraph)

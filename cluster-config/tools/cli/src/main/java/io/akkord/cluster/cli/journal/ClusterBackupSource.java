@@ -9,6 +9,7 @@ import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.execution.checkpoint.ResultReader;
 import io.akkord.persistence.manage.BackupSource;
+import io.akkord.persistence.outbox.OutboxRow;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,5 +46,10 @@ record ClusterBackupSource(Session session, ClusterAdmin admin) implements Backu
     @Override
     public Optional<byte[]> codePart(String hash, long offset) {
         return admin.codePart(hash, offset);
+    }
+
+    @Override
+    public Optional<OutboxRow> outboxRowBelow(long id) {
+        return admin.outboxRowBelow(id);
     }
 }

@@ -38,6 +38,7 @@ public final class JournalCommand implements Runnable {
                 .add("prune", () -> new JournalPruneCommand(context))
                 .add("compact", () -> new JournalCompactCommand(context))
                 .add("repair", () -> new JournalRepairCommand(context))
+                .add("outbox", () -> new JournalOutboxCommand(context))
                 .add("create-schema", () -> new JournalCreateSchemaCommand(context));
     }
 
