@@ -18,6 +18,7 @@ import io.akkord.samples.learn.PhotographsCommand;
 import io.akkord.samples.learn.TreesCommand;
 import io.akkord.samples.nexmark.NexmarkCommand;
 import io.akkord.samples.orders.OrdersCommand;
+import io.akkord.samples.orders.ReplicasCommand;
 import io.akkord.samples.streams.ClicksCommand;
 import io.akkord.samples.sweep.SweepCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
@@ -57,6 +58,7 @@ final class RunCommand implements Runnable {
                 .add("nested", () -> new NestedCommand(terminal))
                 .add("limit", () -> new LimitCommand(terminal))
                 .add("orders", () -> new OrdersCommand(terminal))
+                .add("replicas", () -> new ReplicasCommand(terminal))
                 .add("clicks", () -> new ClicksCommand(terminal))
                 .add("nexmark", () -> new NexmarkCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))

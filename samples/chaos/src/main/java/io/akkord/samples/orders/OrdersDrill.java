@@ -27,10 +27,10 @@ import java.util.stream.IntStream;
 final class OrdersDrill implements AutoCloseable {
 
     private static final int WORKERS = 2;
-    private static final int CLIENT_THREADS = 8;
+    static final int CLIENT_THREADS = 8;
 
     /** If no order has ended for so long, the rest count as stranded. */
-    private static final Duration STANDSTILL = Duration.ofMinutes(3);
+    static final Duration STANDSTILL = Duration.ofMinutes(3);
 
     private final Path ledger;
     private final Deadline deadline;

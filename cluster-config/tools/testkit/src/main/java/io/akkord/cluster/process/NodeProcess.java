@@ -78,7 +78,8 @@ public final class NodeProcess implements AutoCloseable {
         return command;
     }
 
-    private static NodeProcess start(String name, Path log, ProcessBuilder builder) {
+    /** Starts any program that contains a node. */
+    public static NodeProcess start(String name, Path log, ProcessBuilder builder) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
             Process process = builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))

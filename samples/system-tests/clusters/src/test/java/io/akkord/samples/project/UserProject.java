@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -211,6 +212,11 @@ final class UserProject {
 
     /** Compiles the project and starts a class of it. */
     Process start(String main, String... arguments) throws IOException {
+        return compile(main, arguments).get().start();
+    }
+
+    /** Compiles the project, and returns commands that start a class of it. */
+    Supplier<ProcessBuilder> compile(String main, String... arguments) throws IOException {
         Path classes = Files.createDirectories(directory.resolve("classes"));
         List<String> options =
                 new ArrayList<>(List.of("-parameters", "-proc:none", "-cp", classPath, "-d", classes.toString()));
@@ -220,7 +226,8 @@ final class UserProject {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options.toArray(String[]::new)))
                 .isZero();
         Path resources = sources.resolveSibling("resources").toAbsolutePath();
-        return java(classes + ":" + resources + ":" + classPath, Stream.concat(Stream.of(main), Stream.of(arguments)));
+        return () -> command(
+                classes + ":" + resources + ":" + classPath, Stream.concat(Stream.of(main), Stream.of(arguments)));
     }
 
     /** Runs a program without compiling it first, with options of Java. */
@@ -230,6 +237,10 @@ final class UserProject {
     }
 
     private Process java(String path, Stream<String> words) throws IOException {
+        return command(path, words).start();
+    }
+
+    private ProcessBuilder command(String path, Stream<String> words) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> command = new ArrayList<>(List.of(java.toString(), "-Xlog:disable", "-cp", path));
         command.addAll(JvmFlags.QUICK.with("-Xmx300m").flags());
@@ -237,8 +248,7 @@ final class UserProject {
         words.forEach(command::add);
         return new ProcessBuilder(command)
                 .directory(directory.toFile())
-                .redirectError(directory.resolve("err").toFile())
-                .start();
+                .redirectError(directory.resolve("err").toFile());
     }
 
     private Run await(Process process) throws IOException, InterruptedException {
