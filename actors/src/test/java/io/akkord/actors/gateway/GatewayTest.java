@@ -153,6 +153,9 @@ class GatewayTest {
                         new GatewayCommand.ListIds("", true, "", ActorRecipient.of(client.ref())),
                         new GatewayCommand.DeleteGraph("absent", ActorRecipient.of(client.ref())),
                         new GatewayCommand.PruneHistory("absent", ActorRecipient.of(client.ref())),
+                        new GatewayCommand.UseOutbox("absent", false, false, ActorRecipient.of(client.ref())),
+                        new GatewayCommand.FindStart("absent", ActorRecipient.of(client.ref())),
+                        new GatewayCommand.ReadOutbox(1, 0, ActorRecipient.of(client.ref())),
                         new GatewayCommand.Coordinate(
                                 new Request("o", 0, 0, 0, List.of()), ActorRecipient.of(client.ref())),
                         new GatewayCommand.OfferCode(List.of(), ActorRecipient.of(client.ref())),

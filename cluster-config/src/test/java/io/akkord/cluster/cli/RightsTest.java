@@ -15,8 +15,10 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.ClusterClient;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -93,6 +95,20 @@ class RightsTest {
                 .isInstanceOf(GraphRejectedException.class)
                 .hasMessageContaining("needs the role submitter");
         assertThat(cluster.audited("vera", "submit", "mine").has("refused")).isTrue();
+    }
+
+    @Test
+    void aRequestInATransactionNeedsTheSameRightsBeforeItsConnectionIsUsed() {
+        Connection unused = (Connection) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> null);
+        ada.compute("of-ada", lengthOf("x"));
+
+        assertThatThrownBy(() -> vera.inTransaction(unused).submit("of-vera", waiting()))
+                .hasMessageContaining("needs the role submitter");
+        assertThatThrownBy(() -> bob.inTransaction(unused).signal("of-ada", "go", "bob"))
+                .hasMessageContaining("belongs to ada");
+        assertThatThrownBy(() -> ada.inTransaction(unused).signal("of-ada", "go", "ada"))
+                .hasMessageContaining("this journal is in a directory");
     }
 
     @Test
