@@ -11,6 +11,9 @@ final class CatalogueWriter {
 
     private static final int EVENTS_UNTIL_COMPACTION = 1000;
 
+    /** An indexed catalogue writes rarely, so each of its events keeps a whole page of a database index from being reused. */
+    private static final int INDEXED_EVENTS_UNTIL_COMPACTION = 100;
+
     /** Replaying one event takes about as long as reading this many graphs of a compacted history. */
     private static final int GRAPHS_PER_EVENT = 16;
 
@@ -32,7 +35,7 @@ final class CatalogueWriter {
         events.addAll(quotas.takeEvents());
         if (events.isEmpty()) {
             then.run();
-        } else if (state.eventsSinceRestated() < Math.max(EVENTS_UNTIL_COMPACTION, state.size() / GRAPHS_PER_EVENT)) {
+        } else if (state.eventsSinceRestated() < eventsUntilCompaction()) {
             host.record(events, false, then);
         } else {
             events.forEach(state::apply);
@@ -49,6 +52,12 @@ final class CatalogueWriter {
         } else {
             host.record(List.of(indexed), false, () -> {});
         }
+    }
+
+    private int eventsUntilCompaction() {
+        return Math.max(
+                state.isIndexed() ? INDEXED_EVENTS_UNTIL_COMPACTION : EVENTS_UNTIL_COMPACTION,
+                state.size() / GRAPHS_PER_EVENT);
     }
 
     private void compact(Runnable then) {
