@@ -15,6 +15,7 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.entity.HistoryEraser;
+import io.akkord.actors.entity.ReplayedTimeline;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.persistence.chain.ChainedJournal;
@@ -51,6 +52,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
     private final EntityIncarnations lives;
     private final Backlog<CatalogueCommand> backlog;
     private final ChainedJournal<E> journal;
+    private final ReplayedTimeline timeline;
 
     SingletonEntity(
             ActorContext<CatalogueCommand> context,
@@ -62,6 +64,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         this.lives = lives;
         this.backlog = new Backlog<>(CatalogueCommand.class, context.getSelf(), new Next());
         this.journal = EntityJournals.open(storage, lives.name(), schema, lives.ends());
+        this.timeline = new ReplayedTimeline(context.getSystem(), storage);
     }
 
     final Behavior<CatalogueCommand> behindBacklog() {
@@ -130,12 +133,18 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.class, (state, completed) -> onRecovered(state))
                 .onSignal(RecoveryFailed.class, (state, failed) -> onUnreadable(failed.getFailure()))
-                .onSignal(PostStop.class, (state, stopped) -> journal.close())
+                .onSignal(PostStop.class, (state, stopped) -> {
+                    timeline.close();
+                    journal.close();
+                })
                 .build();
     }
 
     private void onRecovered(S state) {
         String name = lives.name();
+        if (journal.isShared()) {
+            timeline.onEnd(context.getSelf(), new End());
+        }
         damage = journal.replayed(lastSequenceNumber(context));
         if (lives.isDoubtful(journal)) {
             context.getLog().info("the {} is being read again, because the problem may be temporary: {}", name, damage);

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
 import io.akkord.actors.admin.LiveJournal;
+import io.akkord.actors.entity.ReplayedTimeline;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
@@ -75,6 +76,7 @@ public final class RestingSupervisor {
     private final Start supervisor;
     private final GraphId id;
     private final Node node;
+    private final ReplayedTimeline timeline;
     private final @Nullable HeldRequests waiting;
 
     private RestingSupervisor(
@@ -91,6 +93,7 @@ public final class RestingSupervisor {
         this.supervisor = supervisor;
         this.id = id;
         this.node = node;
+        this.timeline = new ReplayedTimeline(system, node.settings().storage());
         this.waiting = RequestHandover.get(system).take(id);
     }
 
@@ -110,7 +113,7 @@ public final class RestingSupervisor {
             if (command.equals(stop)) {
                 return Behaviors.stopped();
             }
-            if (isQuestion(command) && known.isPresent()) {
+            if (isQuestion(command) && known.isPresent() && !timeline.isOver()) {
                 answer(command, known.get());
                 return Behaviors.same();
             }
@@ -121,7 +124,7 @@ public final class RestingSupervisor {
                 return pruning(prune);
             }
             held.stash(command);
-            if (!isQuestion(command)) {
+            if (!isQuestion(command) || timeline.isOver()) {
                 return mayBegin(command) ? checkIfNew() : start(command instanceof GraphCommand.NewGraph);
             }
             context.pipeToSelf(

@@ -26,6 +26,7 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.ReplyInbox;
 import io.akkord.core.space.FreeSpace;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.GraphFiles;
 import io.akkord.core.supervisor.host.GraphHistory;
@@ -57,6 +58,7 @@ final class ActorSupervisorHost implements SupervisorHost {
     private final GraphId id;
     private final GraphHistory history;
     private final HeldEvents heldEvents;
+    private final JournalTimeline timeline;
     private final SupervisorSettings settings;
     private final Recipient<GraphCommand> self;
     private final Timers timers;
@@ -75,7 +77,9 @@ final class ActorSupervisorHost implements SupervisorHost {
             GraphId id,
             GraphState state,
             GraphHistory history,
-            HeldEvents heldEvents) {
+            HeldEvents heldEvents,
+            JournalTimeline timeline) {
+        this.timeline = timeline;
         this.context = context;
         this.environment = environment;
         this.id = id;
@@ -169,6 +173,11 @@ final class ActorSupervisorHost implements SupervisorHost {
     @Override
     public HeldEvents heldEvents() {
         return heldEvents;
+    }
+
+    @Override
+    public JournalTimeline timeline() {
+        return timeline;
     }
 
     @Override

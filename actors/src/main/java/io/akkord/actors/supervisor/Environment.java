@@ -1,6 +1,7 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.index.GraphPruner;
@@ -47,6 +48,12 @@ public record Environment(
         SpaceGauge space,
         CheckpointOperations chores,
         GraphPruner pruner) {
+
+    void watchTimeline(ActorSystem<?> system) {
+        if (settings.storage().backend().isShared()) {
+            LossSurvey.start(system, lives.ends());
+        }
+    }
 
     SupervisorSettings supervising(String node) {
         return new SupervisorSettings(

@@ -21,6 +21,7 @@ import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
+import io.akkord.actors.entity.ReplayedTimeline;
 import io.akkord.actors.entity.Snapshots;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
@@ -35,6 +36,7 @@ import io.akkord.core.space.SnapshotRule;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.UnrecordableEvent;
 import io.akkord.core.supervisor.decision.Decision;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.core.supervisor.lifecycle.Supervisor;
@@ -62,6 +64,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     private record Next() implements GraphCommand.Local {}
 
+    private record Reload() implements GraphCommand.Local {}
+
     private final ActorContext<GraphCommand> context;
     private final Backlog<GraphCommand> backlog;
     private final TimerScheduler<GraphCommand> timers;
@@ -76,6 +80,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final JournalInlineResults inline;
     private final JournalMeter meter;
     private final RecoveryCheck check;
+    private final ReplayedTimeline timeline;
     private @Nullable ActorSupervisorHost host;
     private Optional<Damage> damage = Optional.empty();
 
@@ -111,6 +116,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
         this.check = new RecoveryCheck(context, environment, id, journal);
+        this.timeline =
+                new ReplayedTimeline(context.getSystem(), environment.settings().storage());
     }
 
     public static PersistenceId persistenceId(String graphId) {
@@ -179,6 +186,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     @Override
     public CommandHandler<GraphCommand, GraphEvent, GraphState> commandHandler() {
         return (state, command) -> {
+            if (command instanceof Reload || timeline.isOver()) {
+                return Effect().stop();
+            }
             if (command instanceof SupervisorMessage.Expire) {
                 rest(state);
                 return end();
@@ -315,6 +325,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         }
         return record(live, decision, recorded -> {
             environment.lives().lives(id.value(), recorded.epoch());
+            if (journal.isShared()) {
+                environment.lives().wrote(id.value(), recorded.view());
+            }
 
             erasure.undoRetirement(recorded.view());
             live.carryOut(decision);
@@ -359,6 +372,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private void onRecovered(GraphState state) {
         backlog.end();
         meter.replayed();
+        if (journal.isShared()) {
+            timeline.onEnd(context.getSelf(), new Reload());
+        }
         journal.identifyBy(() -> state.view().life());
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
         if (!check.isDoubtful()) {
@@ -391,7 +407,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                     id,
                     state,
                     new JournaledHistory(context, environment, id, inline),
-                    new HeldEventKeeper(context, environment.uncommitted(), id, journal));
+                    new HeldEventKeeper(context, environment.uncommitted(), id, journal),
+                    new JournalTimeline(timeline.id(), environment.lives().isIntact(id.value(), state.view())));
             check.tellLoss(host.supervisor(), state.epoch(), latest);
             host.supervisor().start();
         });
@@ -403,6 +420,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         }
 
         meter.stop();
+        timeline.close();
         journal.close();
     }
 

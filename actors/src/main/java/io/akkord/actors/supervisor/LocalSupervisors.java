@@ -26,6 +26,7 @@ final class LocalSupervisors implements Supervisors {
 
     @Override
     public void start(Environment environment) {
+        environment.watchTimeline(system);
         parent = system.systemActorOf(parent(environment), "akkord-supervisors", ACTORS);
     }
 

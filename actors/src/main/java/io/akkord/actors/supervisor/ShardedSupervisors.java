@@ -39,6 +39,7 @@ final class ShardedSupervisors implements Supervisors {
         if (!isCoordinator) {
             return;
         }
+        environment.watchTimeline(system);
         ClusterSharding sharding = ClusterSharding.get(system);
         sharding.init(entity(DURABLE, environment).withStopMessage(GraphSupervisor.stop()));
         // They cannot move: what is of them is in their actors. So new coordinators get new ones only.

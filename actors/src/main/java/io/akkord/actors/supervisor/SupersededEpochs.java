@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.api.GraphId;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.host.SupervisorMessage;
+import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.store.GraphHistories;
 import java.time.Duration;
@@ -32,6 +33,11 @@ public final class SupersededEpochs {
     private final Map<String, Long> later = new ConcurrentHashMap<>();
 
     private final KnownEnds ends = new KnownEnds();
+
+    private record Written(long epoch, long event) {}
+
+    /** The last commits of the running graphs that this node has not given up. */
+    private final Map<String, Written> written = new ConcurrentHashMap<>();
 
     /** The last epochs of the graphs that were deleted last, the oldest first. */
     private final Map<String, Long> erased = new LinkedHashMap<>();
@@ -81,6 +87,21 @@ public final class SupersededEpochs {
     /** The supervisor on this node ends because it was told to: another may begin anywhere. */
     void ends(String graph) {
         epochs.remove(graph);
+        written.remove(graph);
+    }
+
+    void wrote(String graph, GraphView state) {
+        if (state.isEnded() || state.passivation().isPresent()) {
+            written.remove(graph);
+        } else {
+            written.put(graph, new Written(state.epoch(), state.eventNumber()));
+        }
+    }
+
+    /** Whether this node has supervised the graph until now, and a replay has found all its commits. */
+    boolean isIntact(String graph, GraphView replayed) {
+        Written last = written.get(graph);
+        return last != null && last.epoch() == replayed.epoch() && last.event() <= replayed.eventNumber();
     }
 
     /**
@@ -93,6 +114,7 @@ public final class SupersededEpochs {
         Long own = epochs.remove(graph);
         boolean superseded = own != null && recorded > own;
         if (superseded) {
+            written.remove(graph);
             asideSince.put(graph, System.nanoTime());
         }
         return superseded;

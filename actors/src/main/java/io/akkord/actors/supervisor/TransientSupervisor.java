@@ -13,6 +13,7 @@ import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.name.Stragglers;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.HeldEvents;
 import io.akkord.core.supervisor.host.SupervisorMessage;
@@ -45,7 +46,14 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
         chores = environment.chores();
         notes = new TransientNotes(HighWaterMark.directoryBeside(storage.journal()));
         host = new ActorSupervisorHost(
-                context, timers, environment, id, state, new UnjournaledHistory(), HeldEvents.NONE);
+                context,
+                timers,
+                environment,
+                id,
+                state,
+                new UnjournaledHistory(),
+                HeldEvents.NONE,
+                JournalTimeline.FIRST);
         host.supervisor().start();
     }
 

@@ -7,6 +7,7 @@ import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
 import io.akkord.core.message.CallFailure;
@@ -84,6 +85,8 @@ public final class LinkMessages {
                 new ToWorker.Cancel(ints()),
                 new ToWorker.Unwanted(7),
                 new ToWorker.ReportRetries(),
+                new ToWorker.OpenBranch(
+                        new ToWorker.OpenGraph(3, Ordering.FIFO, 5, false, 9), 11, TokenMarks.NONE.with(4, 11)),
                 new ToWorker.Yield(3, new int[] {7, 9}, true),
                 new ToWorker.Retract(7),
                 new ToWorker.HandBack(),

@@ -69,6 +69,11 @@ public final class GraphAudit {
             epoch = started.epoch();
             return;
         }
+        if (audited.event() instanceof GraphEvent.TimelineEntered entered
+                && !entered.loss().isEmpty()) {
+            left = false;
+            return;
+        }
         findings.require(
                 !left || audited.event() instanceof GraphEvent.EventsLost,
                 AuditRule.EPOCHS_FOLLOW,

@@ -14,7 +14,8 @@ public record AddedTables(String schema) {
             .map(PostgresSchema::script)
             .collect(Collectors.joining("\n"));
 
-    private static final List<String> NAMES = Pattern.compile("CREATE TABLE IF NOT EXISTS \\$\\{schema}\\.(\\w+)")
+    private static final List<String> NAMES = Pattern.compile(
+                    "CREATE (?:UNLOGGED )?TABLE IF NOT EXISTS \\$\\{schema}\\.(\\w+)")
             .matcher(SCRIPT)
             .results()
             .map(table -> table.group(1))

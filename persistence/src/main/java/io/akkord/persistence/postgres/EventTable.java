@@ -15,7 +15,7 @@ record EventTable(JournalPool pool, IndexTables tables, Serialization serializat
     /** The events that are read at a time. Each has up to a megabyte. */
     static final int PAGE = 32;
 
-    private static final String HIGHEST =
+    static final String HIGHEST =
             """
             SELECT sequence_number FROM %s.event_journal WHERE persistence_id = ?
             ORDER BY sequence_number DESC LIMIT 1""";
@@ -40,10 +40,6 @@ record EventTable(JournalPool pool, IndexTables tables, Serialization serializat
               UPDATE %1$s.event_journal SET deleted = TRUE
               WHERE persistence_id = ? AND sequence_number = (TABLE last) AND NOT deleted)
             DELETE FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number < (TABLE last)""";
-
-    CompletionStage<Long> highest(String id) {
-        return query(HIGHEST, row -> row.getLong(1), id).thenApply(last -> last.isEmpty() ? 0L : last.get(0));
-    }
 
     /** The first events from one number to another, both included: at most {@code max}, and at most a page. */
     CompletionStage<List<PersistentRepr>> page(String id, long from, long to, long max) {

@@ -75,6 +75,10 @@ public final class JournalPool implements AutoCloseable {
         return connectFailures.get();
     }
 
+    boolean isClosed() {
+        return source.isClosed();
+    }
+
     int size() {
         return source.getMaximumPoolSize();
     }

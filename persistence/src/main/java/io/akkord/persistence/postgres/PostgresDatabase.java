@@ -4,10 +4,15 @@ import akka.actor.AbstractExtensionId;
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import akka.actor.typed.ActorSystem;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.LeaseFence;
+import io.akkord.persistence.timeline.TimelineWatch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +32,9 @@ public final class PostgresDatabase implements Extension {
     /** Earlier releases wrote their events to this schema, if a user had set it. */
     private static final String LEGACY_SCHEMA = PLUGIN + ".tables.event_journal.schemaName";
 
+    private static final Duration BETWEEN_POLLS = Duration.ofSeconds(1);
+    private static final int POLLS_BETWEEN_WARNINGS = 60;
+
     private static final AbstractExtensionId<PostgresDatabase> ID = new AbstractExtensionId<>() {
         @Override
         public PostgresDatabase createExtension(ExtendedActorSystem system) {
@@ -39,6 +47,7 @@ public final class PostgresDatabase implements Extension {
     private final EventTable events;
     private final GroupCommit commits;
     private final RestingEntries entries;
+    private final TimelineWatch timeline;
     private final Set<String> expectedNew = ConcurrentHashMap.newKeySet();
 
     private PostgresDatabase(ExtendedActorSystem system) {
@@ -49,11 +58,47 @@ public final class PostgresDatabase implements Extension {
         this.events = new EventTable(pool, tables, SerializationExtension.get(system));
         this.commits = new GroupCommit(pool, new ChainedInsert(tables));
         this.entries = new RestingEntries(pool, tables);
+        this.timeline = new TimelineWatch(tables.schema());
         try {
             system.registerOnTermination((Runnable) pool::close);
         } catch (RejectedExecutionException terminated) {
             pool.close();
         }
+    }
+
+    /** Looks for a new timeline until the actor system ends, so that a coordinator notices one without reading or writing a graph. */
+    public void watchTimeline(ActorSystem<?> system) {
+        poll(system, 0);
+    }
+
+    private void poll(ActorSystem<?> system, long count) {
+        pool.submit(connection -> {
+                    if (count % POLLS_BETWEEN_WARNINGS == 0) {
+                        timeline.warnOfRisks(connection);
+                    }
+                    return withTimeline(connection, "SELECT TRUE", row -> true);
+                })
+                .whenComplete((done, outage) -> {
+                    if (!pool.isClosed()) {
+                        system.scheduler()
+                                .scheduleOnce(BETWEEN_POLLS, () -> poll(system, count + 1), system.executionContext());
+                    }
+                });
+    }
+
+    /** Runs a query for one value, and brings the {@link #timeline} up to date in the same statement. Every replay begins with one. */
+    <T> T withTimeline(Connection connection, String sql, IndexTables.Row<T> reader, Object... values)
+            throws SQLException {
+        IndexTables.Row<T> both = row -> {
+            timeline.saw(connection, row.getObject(2));
+            return reader.of(row);
+        };
+        return tables.query(connection, "SELECT (" + sql + "), " + timeline.expression(), both, values)
+                .get(0);
+    }
+
+    public TimelineWatch timeline() {
+        return timeline;
     }
 
     public static PostgresDatabase of(ClassicActorSystemProvider system) {
@@ -78,7 +123,13 @@ public final class PostgresDatabase implements Extension {
         if (expectedNew.remove(persistenceId)) {
             return CompletableFuture.completedFuture(0L);
         }
-        return settled(persistenceId).thenCompose(settled -> events.highest(persistenceId));
+        return settled(persistenceId).thenCompose(settled -> storedEnd(persistenceId));
+    }
+
+    /** Returns the number of the last stored event of a history, or 0. */
+    public CompletionStage<Long> storedEnd(String persistenceId) {
+        return pool.submit(
+                connection -> withTimeline(connection, EventTable.HIGHEST, row -> row.getLong(1), persistenceId));
     }
 
     CompletionStage<?> settled(String persistenceId) {

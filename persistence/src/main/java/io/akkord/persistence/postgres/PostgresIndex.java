@@ -78,6 +78,7 @@ public final class PostgresIndex implements GraphIndex {
         this.database = PostgresDatabase.of(system);
         this.tables = database.tables();
         this.ends = new HistoryEnds(tables);
+        database.timeline().subscribe(this::forgetChanges);
     }
 
     @Override
@@ -88,9 +89,8 @@ public final class PostgresIndex implements GraphIndex {
     @Override
     public CompletionStage<Boolean> isUnused(GraphId graph) {
         String history = GraphHistories.idOf(graph);
-        Work<Boolean> query =
-                connection -> tables.query(connection, IS_UNUSED, row -> row.getBoolean(1), history, graph.key())
-                        .get(0);
+        Work<Boolean> query = connection ->
+                database.withTimeline(connection, IS_UNUSED, row -> row.getBoolean(1), history, graph.key());
         return database.settled(history).thenCompose(settled -> run(query, () -> false));
     }
 

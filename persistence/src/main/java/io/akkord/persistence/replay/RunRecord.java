@@ -1,7 +1,10 @@
 package io.akkord.persistence.replay;
 
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.message.Completions;
@@ -50,6 +53,7 @@ public final class RunRecord {
     private long lastMillis;
     private long partsSequence;
     private long life;
+    private TokenMarks marks = TokenMarks.NONE;
 
     /** Takes the next event of the graph. */
     public void apply(StoredEvent<GraphEvent> stored) {
@@ -59,8 +63,11 @@ public final class RunRecord {
         if (event instanceof GraphEvent.GraphPart part) {
             addPart(part);
         } else if (event instanceof GraphEvent.GraphSubmitted submitted) {
+            marks = TokenMarks.NONE;
             life = submitted.life();
             append();
+        } else if (event instanceof GraphEvent.TimelineEntered entered) {
+            marks = marks.with(entered.firstTask(), entered.mark());
         } else if (event instanceof GraphEvent.GraphExtended) {
             append();
         } else if (event instanceof GraphEvent.TasksCalled called) {
@@ -92,9 +99,9 @@ public final class RunRecord {
         }
     }
 
-    /** As in {@link io.akkord.core.graph.GraphIncarnation}. */
-    public long life() {
-        return life;
+    /** Returns the token of a task's effects. */
+    public EffectToken token(GraphId id, int task) {
+        return marks.token(id.value(), life, task);
     }
 
     private void addPart(GraphEvent.GraphPart part) {

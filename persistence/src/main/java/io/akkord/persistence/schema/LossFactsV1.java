@@ -9,6 +9,12 @@ final class LossFactsV1 {
 
     static void addTo(SchemaTable<GraphEvent> all) {
         all.writes(1, GraphEvent.EventsLost.class, EventsLost.class, EventsLost::of, EventsLost::event);
+        all.writes(
+                1,
+                GraphEvent.TimelineEntered.class,
+                TimelineEntered.class,
+                TimelineEntered::of,
+                TimelineEntered::event);
     }
 
     record EventsLost(long first, long last, long wallMillis) {
@@ -19,6 +25,17 @@ final class LossFactsV1 {
 
         GraphEvent.EventsLost event() {
             return new GraphEvent.EventsLost(first, last, wallMillis);
+        }
+    }
+
+    record TimelineEntered(long timeline, long branch, int firstTask, long mark, boolean hasLostWork, String loss) {
+
+        static TimelineEntered of(GraphEvent.TimelineEntered e) {
+            return new TimelineEntered(e.timeline(), e.branch(), e.firstTask(), e.mark(), e.hasLostWork(), e.loss());
+        }
+
+        GraphEvent.TimelineEntered event() {
+            return new GraphEvent.TimelineEntered(timeline, branch, firstTask, mark, hasLostWork, loss);
         }
     }
 }

@@ -56,6 +56,7 @@ public final class SampleEvents {
                 new GraphEvent.WorkerLost(1, new int[] {3, 4}, new byte[] {1, 0}),
                 new GraphEvent.ExecutingDied(
                         1, new int[] {3, 700_000}, new int[] {1, 4}, "killed, halted or crashed", 1_767_225_600_998L),
+                new GraphEvent.TimelineEntered(-7, 11, 700_000, 1L << 40, true, "the journal has lost event 8"),
                 new GraphEvent.EffectsRecalled(new int[] {41, 700_000}),
                 new GraphEvent.TasksRetracted(2, new int[] {40, 41, 700_000}),
                 new GraphEvent.ResultsMissing(0, new int[] {2, 9, 11}, new int[] {}),

@@ -32,7 +32,11 @@ import io.akkord.execution.checkpoint.Bucket;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.timeline.CommitRisks;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +95,7 @@ public final class Doctor {
         if (stores()) {
             report.accept(checkpoints());
             if (plan.is(Role.COORDINATOR)) {
-                report.accept(plan.database().map(Doctor::database).orElseGet(this::journal));
+                plan.database().ifPresentOrElse(this::examineDatabase, () -> report.accept(journal()));
             }
             MachineCheck.disks(plan).forEach(report);
         }
@@ -203,10 +207,20 @@ public final class Doctor {
                         storage.checkpoints() + " allows writing, reading, listing and deleting"));
     }
 
-    private static Finding database(PostgresAccess access) {
-        return Check.DATABASE.of(
+    private void examineDatabase(PostgresAccess access) {
+        Finding usable = Check.DATABASE.of(
                 () -> new PostgresSchema(access).check("akkord doctor"),
                 access + ": events and snapshots were written and rolled back");
+        report.accept(usable);
+        if (usable.isFailure()) {
+            return;
+        }
+        try (Connection connection = access.connect("akkord doctor")) {
+            CommitRisks.of(connection).stream().map(Check.DATABASE::warning).forEach(report);
+        } catch (SQLException | JournalUnavailableException e) {
+            report.accept(
+                    Check.DATABASE.warning("its settings for commits and standbys cannot be read: " + e.getMessage()));
+        }
     }
 
     private Finding journal() {

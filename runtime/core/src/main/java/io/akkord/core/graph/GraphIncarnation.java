@@ -11,8 +11,8 @@ public final class GraphIncarnation {
 
     private GraphIncarnation() {}
 
-    /** The token of a task's effects. */
-    public static EffectToken token(String graph, long life, int task) {
+    /** Returns the token of a task that has none of the {@link TokenMarks}. */
+    static EffectToken token(String graph, long life, int task) {
         String mark = life == 0 ? "" : "~" + Long.toUnsignedString(life, Character.MAX_RADIX);
         return new EffectToken(new GraphId(graph).key() + mark, task);
     }

@@ -4,6 +4,7 @@ import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.TokenMarks;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +40,8 @@ public sealed interface ToWorker
                 ToWorker.FetchInputs,
                 ToWorker.Unwanted,
                 ToWorker.Yield,
-                ToWorker.ReportRetries {
+                ToWorker.ReportRetries,
+                ToWorker.OpenBranch {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -203,4 +205,7 @@ public sealed interface ToWorker
 
     /** The graph has other workers, so every failed try ends its attempt with {@link ToSupervisor.RetryWanted}. */
     record ReportRetries() implements ToWorker {}
+
+    /** Replaces {@link OpenGraph} if the journal may have lost commits. The receiver drops what it has of another branch. */
+    record OpenBranch(OpenGraph open, long branch, TokenMarks marks) implements ToWorker {}
 }

@@ -1,12 +1,19 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.packed.Sha256;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Optional;
 
 /** Begins the epoch of one life of a supervisor. Nothing may be recorded, and no worker told anything, before it has begun. */
 final class Epochs {
+
+    private static final int MARK_BITS = 48;
 
     private final GraphView state;
     private final Recorder recorder;
@@ -16,6 +23,7 @@ final class Epochs {
     private long lastSeen;
     private Optional<GraphEvent.EventsLost> lost = Optional.empty();
     private boolean hasBegun;
+    private JournalTimeline journal = JournalTimeline.FIRST;
 
     Epochs(GraphView state, Recorder recorder, Submission submission) {
         this.state = state;
@@ -44,10 +52,71 @@ final class Epochs {
             return;
         }
         recorder.record(new GraphEvent.EpochStarted(Math.max(state.epoch(), lastSeen) + 1, node, startedMillis));
-        lost.ifPresent(events -> {
-            recorder.record(events);
-            submission.endIfRenumbered(startedMillis);
-        });
         hasBegun = true;
+        if (!recorder.supports(ClusterFeature.LOST_COMMITS)) {
+            lost.ifPresent(events -> {
+                recorder.record(events);
+                submission.endIfRenumbered(startedMillis);
+            });
+            lost = Optional.empty();
+            return;
+        }
+        lost.filter(events -> !state.isEnded()).ifPresent(recorder::record);
+        if (state.isSubmitted() && (knowsLoss() || (hasChanged() && !state.isEnded()))) {
+            boolean keepsWork = journal.isIntact() && !knowsLoss();
+            recorder.record(entry(state.tasks().count(), keepsWork, !keepsWork));
+        }
+    }
+
+    void replayedIn(JournalTimeline timeline) {
+        journal = timeline;
+    }
+
+    /** Whether there is a loss to record, even in a graph that rests. */
+    boolean knowsLoss() {
+        return (lost.isPresent() || state.hasLostEvents()) && recorder.supports(ClusterFeature.LOST_COMMITS);
+    }
+
+    private boolean hasChanged() {
+        return journal.id() != 0
+                && journal.id() != state.timeline().id()
+                && recorder.supports(ClusterFeature.LOST_COMMITS);
+    }
+
+    /** The same submission may have been lost before. Its own tasks are the same ones, but those that it added need not be. */
+    void submitted() {
+        if (knowsLoss() || hasChanged()) {
+            recorder.record(entry(state.tasks().count(), false, knowsLoss()));
+        }
+    }
+
+    /** Returns the event that follows the beginning of a further run. A lost run of that number may have had other tasks. */
+    Optional<GraphEvent> ofNextRun() {
+        return state.timeline().isFirst() && !hasChanged()
+                ? Optional.empty()
+                : Optional.of(entry(0, false, hasChanged()));
+    }
+
+    /** The time makes the mark unique even if a loss has not changed the journal's timeline. */
+    private GraphEvent entry(int firstTask, boolean keepsBranch, boolean hasLostWork) {
+        Timeline before = state.timeline();
+        long mark = Sha256.prefix(new PackedWriter()
+                        .fixedLong(journal.id())
+                        .fixedLong(startedMillis)
+                        .unsigned(state.epoch())
+                        .unsigned(state.eventNumber())
+                        .toBytes())
+                >>> (Long.SIZE - MARK_BITS);
+        // A loss that only a worker has reported is the one whose events may already be named.
+        String loss = lost.filter(events -> events.last() > 0 || before.loss().isEmpty())
+                .map(GraphEvent.EventsLost::text)
+                .orElse(before.loss().isEmpty() && state.hasLostEvents() ? state.message() : before.loss());
+        return new GraphEvent.TimelineEntered(
+                journal.id(),
+                keepsBranch ? before.branch() : mark,
+                firstTask,
+                mark,
+                hasLostWork || before.hasLostWork(),
+                loss);
     }
 }

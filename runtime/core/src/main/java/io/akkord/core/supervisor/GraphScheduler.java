@@ -17,6 +17,7 @@ import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.DeployPolicy;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
@@ -202,7 +203,26 @@ public final class GraphScheduler {
         if (state.isBegun() && !state.isEnded()) {
             epochs.begin();
             truth.noteIrreplaceable();
+        } else if (state.isEnded() && knowsLoss()) {
+            epochs.begin();
         }
+    }
+
+    /** To be told before {@link #start}. */
+    public void replayedIn(JournalTimeline timeline) {
+        epochs.replayedIn(timeline);
+    }
+
+    /** Whether {@link #start} has a loss to record. */
+    public boolean knowsLoss() {
+        return epochs.knowsLoss();
+    }
+
+    /** Whether every worker that may have something of the graph has answered this supervisor, or was given up. */
+    public boolean hasAdoptedAll() {
+        return !sessions.all().isEmpty()
+                && sessions.adoptedCount() == sessions.all().size()
+                && arrivals.missing().isEmpty();
     }
 
     /**
@@ -248,16 +268,18 @@ public final class GraphScheduler {
         pause = reason;
     }
 
-    /** Nothing is dispatched during the change from one run to the next. */
+    /** Adds a condition under which nothing is dispatched. */
     public void holdDispatchWhile(BooleanSupplier condition) {
-        holdsDispatch = condition;
+        BooleanSupplier others = holdsDispatch;
+        holdsDispatch = () -> others.getAsBoolean() || condition.getAsBoolean();
     }
 
     /** Decides that a further run begins, which needs another scheduler. All earlier decisions must be committed. */
     public Decision beginRun(NextRun next, long wallMillis) {
         arrivals.closeGraph(List.of());
         balancer().close();
-        List<GraphEvent> events = next.events(state, waits.numberToStore(), wallMillis);
+        List<GraphEvent> events = new ArrayList<>(next.events(state, waits.numberToStore(), wallMillis));
+        epochs.ofNextRun().ifPresent(events::add);
         events.forEach(truth::apply);
         return new Decision(events, recorder.take().instructions());
     }
@@ -296,7 +318,12 @@ public final class GraphScheduler {
      */
     public SubmissionReply submit(
             int parts, long digest, GraphOptions options, boolean open, long wallMillis, long life) {
-        return submission.submit(parts, digest, options, open, wallMillis, life);
+        boolean isRepeated = state.isSubmitted();
+        SubmissionReply reply = submission.submit(parts, digest, options, open, wallMillis, life);
+        if (!isRepeated && state.isSubmitted()) {
+            epochs.submitted();
+        }
+        return reply;
     }
 
     /** Closes an extension. */
@@ -310,8 +337,14 @@ public final class GraphScheduler {
         return reply;
     }
 
-    public void seal(long sequence) {
+    /** Returns the refusal if acknowledged extensions are missing. */
+    public Optional<String> seal(long sequence) {
+        if (!state.timeline().isFirst() && sequence > state.submission().lastExtension() + 1) {
+            return Optional.of(
+                    "the journal has lost the last submissions to this graph in a database failover; open the graph again, and repeat its submissions");
+        }
         submission.seal(sequence);
+        return Optional.empty();
     }
 
     /** Decides on everything that has arrived since the last call. */

@@ -95,6 +95,7 @@ public final class RunAhead {
         return event instanceof GraphEvent.EpochStarted
                 || event instanceof GraphEvent.GraphPart
                 || event instanceof GraphEvent.GraphSubmitted
+                || event instanceof GraphEvent.TimelineEntered
                 || event instanceof GraphEvent.WorkerSeen
                 || event instanceof GraphEvent.WorkerAdopted
                 || event instanceof GraphEvent.TasksDispatched;

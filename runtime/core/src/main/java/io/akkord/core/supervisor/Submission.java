@@ -92,7 +92,7 @@ final class Submission {
         if (state.isSubmitted()) {
             sharing.ifPresent(recorder::record);
         }
-        if (state.hasLostEvents() && life == 0) {
+        if (state.hasLostEvents() && life == 0 && !recorder.supports(ClusterFeature.LOST_COMMITS)) {
             // It was lost as a whole, and has the tokens that it had.
             endIfRenumbered(wallMillis);
         }
@@ -114,8 +114,12 @@ final class Submission {
                             + " graph finishes its existing tasks and accepts no further tasks; open a new graph");
         }
         if (isEarly(sequence)) {
-            return new SubmissionReply.Refused("extension " + sequence + " came before extension "
-                    + (state.submission().lastExtension() + 1) + "; send it again");
+            return new SubmissionReply.Refused(
+                    "extension " + sequence + " came before extension "
+                            + (state.submission().lastExtension() + 1)
+                            + (state.timeline().isFirst()
+                                    ? "; send it again"
+                                    : ", which the journal may have lost in a database failover; open the graph again, and repeat its submissions"));
         }
         return close(sequence, parts, digest, new GraphEvent.GraphExtended(sequence, parts, digest));
     }

@@ -1,6 +1,7 @@
 package io.akkord.core.worker;
 
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
@@ -92,10 +93,9 @@ public final class WorkerCore {
         settle();
         WorkerGraph graph = graphs.get(graphId);
         if (message instanceof ToWorker.OpenGraph open) {
-            // A worker gets another number when the graph's code is replaced. The message that said "anew" may have
-            // been lost.
-            boolean isAnother = graph != null && (graph.number != open.yourNumber() || graph.life != open.life());
-            open(graphOf(graphId, open.anew() || isAnother), open);
+            open(graphId, open, 0, TokenMarks.NONE);
+        } else if (message instanceof ToWorker.OpenBranch branch) {
+            open(graphId, branch.open(), branch.branch(), branch.marks());
         } else if (graph != null) {
             graph.markDirty();
             received(graph, message);
@@ -156,6 +156,18 @@ public final class WorkerCore {
             port.dropGraph(graphId);
         }
         return graph == null || anew ? new WorkerGraph(graphId, withNews::add) : graph;
+    }
+
+    /** A worker gets another number when the graph's code is replaced. The message that said "anew" may have been lost. */
+    private void open(String graphId, ToWorker.OpenGraph open, long branch, TokenMarks marks) {
+        WorkerGraph known = graphs.get(graphId);
+        boolean isAnother = known != null
+                && (known.number != open.yourNumber() || known.life != open.life() || known.branch != branch);
+        WorkerGraph graph = graphOf(graphId, open.anew() || isAnother);
+        graph.branch = branch;
+        graph.marks = marks;
+        graph.links++;
+        open(graph, open);
     }
 
     /** A new link to the supervisor: what the old one may have lost is said again. */

@@ -133,7 +133,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     @Override
     public EffectToken token(int task) {
-        return new EffectToken(row.effectToken().graph(), task);
+        return row.tokenOf(task);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ExchangeIndex;
-import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.Growth;
@@ -248,7 +247,7 @@ final class CheckedReplay implements OwnGraph {
 
     @Override
     public EffectToken token(int of) {
-        return GraphIncarnation.token(stored.id().value(), state.life(), of);
+        return state.timeline().marks().token(stored.id().value(), state.life(), of);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.GraphFiles;
 import io.akkord.core.supervisor.host.GraphHistory;
@@ -170,6 +171,11 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
     @Override
     public Timers timers() {
         return mailbox;
+    }
+
+    @Override
+    public JournalTimeline timeline() {
+        return new JournalTimeline(cluster.journal.timeline(), false);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.akkord.api.GraphId;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.ExchangeIndex;
-import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.execution.allow.AllowList;
@@ -183,8 +182,7 @@ public final class TaskRerun {
         if (!graph.options(task).effect()) {
             return bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs);
         }
-        try (EffectToken.Binding bound =
-                GraphIncarnation.token(id.value(), run.life(), task).bind()) {
+        try (EffectToken.Binding bound = run.token(id, task).bind()) {
             return bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs);
         }
     }

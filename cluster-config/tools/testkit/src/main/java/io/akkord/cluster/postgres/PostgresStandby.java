@@ -61,8 +61,18 @@ public final class PostgresStandby {
         return port;
     }
 
-    /** From now on it receives nothing of what the primary commits. */
+    /** It catches up with the primary, and from then on receives nothing of what the primary commits. */
     public void cutOff() {
+        try (Connection connection = primary.connect(primary.port(), "akkord");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CHECKPOINT");
+            try (ResultSet row = statement.executeQuery("SELECT pg_current_wal_flush_lsn()")) {
+                row.next();
+                await("SELECT pg_last_wal_receive_lsn() >= '" + row.getString(1) + "'");
+            }
+        } catch (SQLException e) {
+            throw new AkkordException("the primary does not answer: " + e.getMessage(), e);
+        }
         follow("");
         await("SELECT count(*) = 0 FROM pg_stat_wal_receiver");
     }

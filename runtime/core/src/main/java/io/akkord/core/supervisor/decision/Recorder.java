@@ -7,6 +7,7 @@ import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
@@ -131,14 +132,12 @@ public final class Recorder {
             use(session);
             sessions.open(session);
             instruct(new Instruction.OpenLink(session.worker, session.info));
+            ToWorker.OpenGraph open = new ToWorker.OpenGraph(
+                    session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life());
+            Timeline timeline = state.timeline();
             instruct(new Instruction.Send(
                     session.worker,
-                    new ToWorker.OpenGraph(
-                            session.worker,
-                            state.options().ordering(),
-                            state.options().weight(),
-                            session.anew,
-                            state.life())));
+                    timeline.isFirst() ? open : new ToWorker.OpenBranch(open, timeline.branch(), timeline.marks())));
         }
     }
 

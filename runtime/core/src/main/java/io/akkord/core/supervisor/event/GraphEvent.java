@@ -53,6 +53,18 @@ public sealed interface GraphEvent {
     }
 
     /**
+     * The graph begins or goes on in a journal that may have lost commits.
+     *
+     * @param timeline the journal's id for the time since its last possible loss
+     * @param branch a worker drops what it has of another branch of the graph
+     * @param firstTask the tokens of this task and of all later ones contain the mark
+     * @param hasLostWork whether workers and the store may have work of lost commits, which is discarded before the next dispatch
+     * @param loss describes the latest known loss, or is empty
+     */
+    record TimelineEntered(long timeline, long branch, int firstTask, long mark, boolean hasLostWork, String loss)
+            implements GraphEvent {}
+
+    /**
      * A piece of an encoded segment, at most 128 KiB.
      *
      * @param sequence 0 for the submission, else the client's number of the extension

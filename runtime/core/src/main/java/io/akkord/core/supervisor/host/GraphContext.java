@@ -25,6 +25,7 @@ public final class GraphContext {
         this.host = host;
         this.scheduler = new GraphScheduler(state, host.settings().scheduling());
         scheduler.raiseVersion(host.clusterVersion());
+        scheduler.replayedIn(host.timeline());
     }
 
     public GraphId id() {
@@ -38,6 +39,11 @@ public final class GraphContext {
     /** Whether no further run has begun, which has a context of its own. */
     public boolean isCurrent() {
         return truth.view().equals(state);
+    }
+
+    /** Returns the digests of the stored results by their numbers. */
+    public Map<Integer, Integer> checkpointed() {
+        return truth.checkpointed();
     }
 
     public GraphScheduler scheduler() {

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.host;
 import io.akkord.api.GraphId;
 import io.akkord.core.await.Given;
 import io.akkord.core.protocol.ClientReply;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -30,6 +31,27 @@ public interface GraphFiles {
 
     /** The answer is the token. */
     void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer);
+
+    /**
+     * Deletes all results of tasks except the recorded ones. A further run that was lost may have replaced those too.
+     *
+     * @param token as in {@link Clearing}
+     */
+    default void keepOnly(Map<Integer, Integer> digests, long token, Consumer<StoreAnswer<Long>> answer) {
+        clear(
+                new Clearing(
+                        0,
+                        number -> number < Given.FIRST_STORED
+                                && (!digests.containsKey(number) || isReplaced(number, digests.get(number))),
+                        token,
+                        true),
+                answer);
+    }
+
+    /** Whether a stored result has another digest. This blocks, so only the predicate of a {@link Clearing} may ask. */
+    default boolean isReplaced(int number, int digest) {
+        return false;
+    }
 
     /**
      * Moves away the files of an earlier graph with this id.

@@ -10,6 +10,7 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.ReplyInbox;
 import io.akkord.core.space.FreeSpace;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.decision.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.time.Timers;
 import java.util.List;
@@ -41,6 +42,10 @@ public interface SupervisorHost {
     void tell(GraphId other, GraphCommand command);
 
     void log(System.Logger.Level level, String message);
+
+    default JournalTimeline timeline() {
+        return JournalTimeline.FIRST;
+    }
 
     default FreeSpace space() {
         return FreeSpace.UNLIMITED;

@@ -31,7 +31,7 @@ final class Dormancy {
             graph.host().resumption().begins(graph.id().value());
         }
         pause.ifPresent(scheduler::pauseDispatch);
-        isDormant = pause.isPresent() || isPassivated();
+        isDormant = pause.isPresent() || (isPassivated() && !scheduler.knowsLoss());
         return isDormant;
     }
 

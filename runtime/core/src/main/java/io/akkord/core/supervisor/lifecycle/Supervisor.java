@@ -65,6 +65,7 @@ public final class Supervisor {
     private Dormancy dormancy;
     private SupervisorTimers timers;
     private FurtherRuns runs;
+    private LostWork lostWork;
 
     private boolean isOutdated;
     private boolean hasHandedOver;
@@ -94,6 +95,7 @@ public final class Supervisor {
         this.dormancy = new Dormancy(graph);
         this.timers = new SupervisorTimers(graph, expiry, dormancy, this::onTick);
         this.runs = new FurtherRuns(graph, replies, entry, isRecovered);
+        this.lostWork = new LostWork(graph);
     }
 
     /** Goes on with the run that has just been committed, under a new epoch. */
@@ -357,6 +359,7 @@ public final class Supervisor {
         if (!events.isEmpty()) {
             runs.committed();
         }
+        lostWork.afterDecision(!events.isEmpty());
         compaction.recorded(events);
         host.carriedOut(events);
         entry.usage().afterDecision();

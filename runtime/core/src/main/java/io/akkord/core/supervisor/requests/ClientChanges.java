@@ -119,8 +119,7 @@ final class ClientChanges {
 
     private boolean change(GraphCommand command) {
         if (command instanceof GraphCommand.SealGraph seal) {
-            scheduler.seal(seal.sequence());
-            replies.acknowledge(seal.replyTo());
+            replies.acknowledgeUnless(scheduler.seal(seal.sequence()), seal.replyTo());
         } else if (command instanceof GraphCommand.CancelGraph cancel) {
             scheduler.interventions().cancel(cancel.reason(), graph.wallMillis());
             replies.acknowledge(cancel.replyTo());

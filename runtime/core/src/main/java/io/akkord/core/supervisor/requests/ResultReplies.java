@@ -1,7 +1,10 @@
 package io.akkord.core.supervisor.requests;
 
+import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.Updates;
+import io.akkord.core.await.KeptAnswer;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -36,7 +39,10 @@ public final class ResultReplies {
     /** Answers now if the task has ended; false if the client must wait. */
     boolean answer(String key, Recipient<ClientReply> client) {
         if (Updates.isAnswer(key)) {
-            return answerUpdate(key, client);
+            return answerUpdate(key, client) || refuseIfLost(key, client);
+        }
+        if (EntityGraph.isAnswer(key) && refuseIfLost(key, client)) {
+            return true;
         }
         TaskResult result = scheduler.results().find(key);
         if (result instanceof TaskResult.Pending && !scheduler.isEnded()) {
@@ -49,6 +55,24 @@ public final class ResultReplies {
             graph.host().reply(client, reply(scheduler.results().shown(key), result));
         }
         return true;
+    }
+
+    /** A client asks for an answer only after its request was acknowledged, so it would wait forever for one that was lost. */
+    private boolean refuseIfLost(String key, Recipient<ClientReply> client) {
+        WaitTable waits = graph.state().waits();
+        boolean isLost = graph.host().timeline().id() != 0
+                && !(Updates.isAnswer(key)
+                        ? waits.hasReceivedKey(key)
+                        : KeptAnswer.callOf(key).map(waits::hasReceived).orElse(true));
+        if (isLost) {
+            graph.host()
+                    .reply(
+                            client,
+                            new ClientReply.ResultMissing(
+                                    "graph " + id + " has no request for \"" + key
+                                            + "\": the journal has lost it in a database failover, or a further run has forgotten it; check the state, and repeat the request if it is missing"));
+        }
+        return isLost;
     }
 
     private boolean answerUpdate(String key, Recipient<ClientReply> client) {

@@ -50,6 +50,7 @@ final class EventAppliers {
         CompactionReplay compaction = new CompactionReplay(truth, segments);
 
         on(GraphEvent.EventsLost.class, lifecycle::lostEvents);
+        on(ClusterFeature.LOST_COMMITS, GraphEvent.TimelineEntered.class, lifecycle::entered);
         on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
         on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);

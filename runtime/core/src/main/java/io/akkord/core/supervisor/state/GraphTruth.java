@@ -19,6 +19,7 @@ import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.StateWatcher;
+import io.akkord.core.supervisor.event.Timeline;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +49,7 @@ final class GraphTruth implements GraphView {
     final CleanUpTable cleanUps = new CleanUpTable();
     final ExposedValues exposed = new ExposedValues();
     Inheritance inheritance = Inheritance.NONE;
+    Timeline timeline = Timeline.FIRST;
 
     /** The flags of late tasks that are not to run, by vertex. */
     final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
@@ -92,6 +94,11 @@ final class GraphTruth implements GraphView {
     @Override
     public Inheritance inheritance() {
         return inheritance;
+    }
+
+    @Override
+    public Timeline timeline() {
+        return timeline;
     }
 
     /** A task has ended: its tries do not count any more, and nobody waits for what they have computed. */

@@ -17,6 +17,7 @@ import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.StateWatcher;
+import io.akkord.core.supervisor.event.Timeline;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +190,9 @@ public interface GraphView extends Vertices {
         return outcome() != null;
     }
 
-    /** Whether the journal of this running graph has ever lost its end: nothing else is said of one before it ends. */
+    Timeline timeline();
+
+    /** Whether this running graph has lost events without entering a {@link #timeline}, as under an old cluster version. */
     default boolean hasLostEvents() {
         return !isEnded() && !message().isEmpty();
     }

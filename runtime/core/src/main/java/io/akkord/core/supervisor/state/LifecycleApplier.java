@@ -30,6 +30,13 @@ final class LifecycleApplier {
         truth.message = lost.text();
     }
 
+    void entered(GraphEvent.TimelineEntered entered) {
+        truth.timeline = truth.timeline.after(entered);
+        if (truth.hasLostEvents()) {
+            truth.message = "";
+        }
+    }
+
     void cancelled(GraphEvent.GraphCancelled cancelled) {
         truth.message = cancelled.reason();
     }

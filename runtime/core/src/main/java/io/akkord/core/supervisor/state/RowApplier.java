@@ -44,6 +44,7 @@ final class RowApplier {
     void dispatch(int task, int worker, int attempt) {
         locations.dispatch(task, worker, attempt);
         truth.retries.dispatched(task);
+        truth.timeline = truth.timeline.afterDispatch();
 
         truth.counts.dispatchedEnd = Math.max(truth.counts.dispatchedEnd, task + 1);
     }

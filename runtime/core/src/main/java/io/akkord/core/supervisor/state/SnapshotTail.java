@@ -8,6 +8,7 @@ import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,8 +61,11 @@ final class SnapshotTail {
             out.unsigned(truth.version).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
             truth.schedule.writeRestTo(out);
             truth.calls().writeResetsTo(out);
-            if (truth.inheritance.hasEarlierRuns()) {
+            if (truth.inheritance.hasEarlierRuns() || !truth.timeline.isFirst()) {
                 truth.inheritance.writeTo(out);
+            }
+            if (!truth.timeline.isFirst()) {
+                truth.timeline.writeTo(out);
             }
         }
     }
@@ -147,6 +151,9 @@ final class SnapshotTail {
             truth.calls().readResetsFrom(in);
             if (!in.atEnd()) {
                 truth.inherit(Inheritance.readFrom(in));
+            }
+            if (!in.atEnd()) {
+                truth.timeline = Timeline.readFrom(in);
             }
         } else {
             truth.pausedMillis = FormerFormats.pausedMillis(truth.pause);

@@ -98,7 +98,8 @@ public final class StatusReport {
                 cleaning,
                 replaced,
                 waits,
-                unread)) {
+                unread,
+                Optional.of(state.timeline().loss()).filter(text -> !text.isEmpty()))) {
             if (part.isPresent() && !parts.contains(part.get())) {
                 parts.add(part.get());
             }

@@ -61,7 +61,9 @@ public final class WorkerArrivals {
 
     private void begin(WorkerInfo info) {
         int worker = state.workers().find(info.workerId());
-        if (worker < 0) {
+        if (worker < 0 && state.timeline().hasLostWork()) {
+            askUnknown(info);
+        } else if (worker < 0) {
             beginAnew(info);
         } else {
             recorder.open(resume(worker, info));
@@ -74,6 +76,14 @@ public final class WorkerArrivals {
         sessions.put(session);
         sessions.use(session);
         return session;
+    }
+
+    /** Lost commits may have given tasks to any worker. Its inventory confirms that it has dropped them. */
+    private void askUnknown(WorkerInfo info) {
+        WorkerSession session = new WorkerSession(state.workers().nextFree(nextNumber), info, false);
+        nextNumber = session.worker + 1;
+        sessions.put(session);
+        recorder.open(session);
     }
 
     /** A worker that the journal does not name was never told of the graph. It is recorded when there is something to tell. */

@@ -151,7 +151,8 @@ public final class SupervisorLinks {
      */
     private static boolean isOfAnother(@Nullable Link link, LocalSupervisorFrame frame) {
         return link != null
-                && link.position().equals(Position.of(frame))
+                && link.position().epoch() == frame.epoch()
+                && !link.position().isBefore(Position.of(frame))
                 && !frame.replyTo().equals(link.supervisor());
     }
 

@@ -7,7 +7,7 @@ import io.akkord.core.message.WorkerAddress;
  * Keeps workers from exchanging results while only one of them knows that the graph has begun anew.
  *
  * <p>Each message between workers names the holder of its results by a stamp, which combines the holder's number with the
- * graph's incarnation. Replaced code changes the former, and a new graph of the same name changes the latter. The stamp is a
+ * graph's incarnation. Replaced code changes the former, and a new graph of the same name or a loss of commits changes the latter. The stamp is a
  * negative last entry among the message's tasks. Workers of 0.3 skip such an entry and send none, so their messages pass unchecked.
  */
 public final class HolderStamp {
@@ -18,7 +18,7 @@ public final class HolderStamp {
     }
 
     private static int mask(WorkerGraph graph) {
-        return Long.hashCode(graph.life) | Integer.MIN_VALUE;
+        return Long.hashCode(graph.life ^ graph.branch) | Integer.MIN_VALUE;
     }
 
     /** Returns whether the sender means the graph as this worker has it. */

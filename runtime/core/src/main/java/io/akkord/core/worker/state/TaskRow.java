@@ -29,6 +29,10 @@ public final class TaskRow {
     public static final int NONE = -1;
 
     public final WorkerGraph graph;
+
+    /** The link to the supervisor on which it was dispatched. */
+    int link;
+
     public final int task;
     public final int attempt;
     public final int operation;
@@ -145,7 +149,20 @@ public final class TaskRow {
 
     /** Names what it does outside. */
     public EffectToken effectToken() {
-        return GraphIncarnation.token(graph.id, graph.life, task);
+        return tokenOf(task);
+    }
+
+    /** Returns the token of any task of the same graph. */
+    public EffectToken tokenOf(int number) {
+        return graph.marks.token(graph.id, graph.life, number);
+    }
+
+    /**
+     * Whether a result that is already stored under this task's number must be the work of a lost commit, provided that the supervisor
+     * still answers. No other attempt has run if this is the first one, and its link has never been given up.
+     */
+    public boolean isOnlyAttemptAfterLoss() {
+        return !graph.marks.isEmpty() && attempt == 1 && link == graph.links;
     }
 
     public int attempt() {

@@ -5,6 +5,7 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.IntMap;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
@@ -65,6 +66,13 @@ public final class WorkerGraph {
     public Set<String> toldUnreachable = Set.of();
     public int number = -1;
     public long life;
+    public long branch;
+
+    /** Running bodies read it without the worker's lock. */
+    public volatile TokenMarks marks = TokenMarks.NONE;
+
+    /** Counts the links that supervisors have opened. */
+    public int links;
 
     /** The {@link ClusterVersion} that the supervisor has named on its present link. */
     public int version = ClusterVersion.OLDEST;
@@ -193,6 +201,7 @@ public final class WorkerGraph {
         list(local);
         local.row = row;
         row.local = local;
+        row.link = links;
         rows++;
     }
 

@@ -49,6 +49,8 @@ public final class MemoryJournal {
 
     private final List<CoordinationEvent> coordination = new ArrayList<>();
 
+    private long timeline;
+
     public MemoryJournal(EventCodec codec, RetentionPolicy retention) {
         this.codec = codec;
         this.retention = retention;
@@ -75,6 +77,16 @@ public final class MemoryJournal {
             state.apply(new GraphEvent.GraphPruned(0, epoch, 0));
         }
         return state;
+    }
+
+    /** Begins another timeline without histories. The caller appends the commits that have survived. */
+    public void failOver() {
+        histories.clear();
+        timeline++;
+    }
+
+    public long timeline() {
+        return timeline;
     }
 
     /** Reads an event. The first one of each graph has the number 1. */

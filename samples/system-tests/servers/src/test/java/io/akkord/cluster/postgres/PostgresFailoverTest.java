@@ -4,19 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.EffectToken;
+import io.akkord.api.Entity;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.Doctor;
 import io.akkord.cluster.survival.Mixing;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +41,9 @@ class PostgresFailoverTest {
 
     private static final int LAYERS = 60;
     private static final int WIDTH = 20;
+    private static final AtomicInteger RUNS = new AtomicInteger();
+    private static final CompletableFuture<Boolean> BEGUN = new CompletableFuture<>();
+    private static final CompletableFuture<Boolean> RELOADED = new CompletableFuture<>();
 
     @TempDir
     Path directory;
@@ -35,16 +52,25 @@ class PostgresFailoverTest {
     void whatAFailoverLostIsNamedAndDoneAgain() throws Exception {
         try (PostgresServer server = PostgresServer.startWithoutSync()) {
             PostgresStandby standby = server.startStandby();
+            assertThat(doctor(server)).contains("synchronous_commit = off", "asynchronous standby");
             try (AkkordNode node = node(server.access())) {
+
+                Entity<Account> account = node.akkord().entity("account", Account::new);
+                account.call(Account::add, 1);
+                node.akkord().submit("order", order());
                 GraphHandle<Integer> running =
                         node.akkord().submit(Mixing.graph(LAYERS, WIDTH, 5, 1), GraphOptions.DEFAULT.withId("running"));
                 awaitRecorded(running, 2 * WIDTH);
                 standby.cutOff();
+
                 awaitRecorded(running, get(running.status()).recorded() + 2 * WIDTH);
                 assertThat(get(submit(node, "gone").result())).isEqualTo(7);
                 CompletableFuture<Integer> call =
                         CompletableFuture.supplyAsync(() -> node.akkord().compute(Mixing.graph(LAYERS, WIDTH, 5, 2)));
                 awaitRecorded(running, get(running.status()).recorded() + 2 * WIDTH);
+                account.call(Account::add, 10);
+                long lostFence = fence(node);
+                String lostToken = pay(node, "first");
                 server.kill();
                 standby.promote();
 
@@ -56,11 +82,139 @@ class PostgresFailoverTest {
                         .anyMatch(note -> note.contains("the journal has lost events"));
                 assertThat(get(submit(node, "gone").result())).isEqualTo(7);
                 assertThat(get(submit(node, "new").result())).isEqualTo(7);
+                assertThat(account.call(Account::add, 100)).isEqualTo(101);
+                assertThat(fence(node)).isGreaterThan(lostFence);
+                assertThat(get(node.akkord().attach("order").status()).state()).isEqualTo(GraphStatus.State.RUNNING);
+                assertThat(message(node, "order")).contains("the journal has lost events");
+                assertThat(pay(node, "second")).isNotEqualTo(lostToken);
+                assertThat(message(node, "order")).contains("the journal has lost events");
+                assertThat(message(node, account.id().value())).contains("the journal has lost events");
             }
             Path conf = Files.writeString(directory.resolve("akkord.conf"), SharedServer.settings(server.access()));
             CommandRun verify = CommandRun.of("journal", "verify", "--conf", conf.toString());
             assertThat(verify.code()).as(verify.out()).isZero();
         }
+    }
+
+    @Test
+    @Tag("release")
+    void aTokenIsNotGivenAgainIfNoProcessRemembersTheLoss() throws Exception {
+        try (PostgresServer server = PostgresServer.start()) {
+            PostgresStandby standby = server.startStandby();
+            try (AkkordNode node = node(server.access())) {
+                node.akkord().submit("order", order());
+            }
+            String lostToken;
+            try (AkkordNode node = node(server.access())) {
+                standby.cutOff();
+                lostToken = pay(node, "first");
+            }
+            server.kill();
+            standby.promote();
+
+            try (AkkordNode node = node(server.access())) {
+                assertThat(pay(node, "second")).isNotEqualTo(lostToken);
+            }
+        }
+    }
+
+    @Test
+    void aTimelineEndsWithARestartOrARestoreButNotWithMaintenance() throws Exception {
+        PostgresAccess journal = SharedServer.journal();
+        String table = journal.schema() + ".journal_timeline";
+        assertThat(timelineAfter(journal, "VACUUM FULL FREEZE " + table)).isZero();
+
+        long restored = timelineAfter(
+                journal, "WITH dump AS (DELETE FROM %1$s RETURNING *) INSERT INTO %1$s TABLE dump".formatted(table));
+        assertThat(restored).isNotZero().isEqualTo(timelineAfter(journal, new PostgresSchema(journal).sql()));
+
+        SharedServer.get().stop();
+        SharedServer.get().startAgain();
+        assertThat(timelineAfter(journal, "")).isNotIn(0L, restored);
+    }
+
+    @Test
+    void aRunningEffectIsKeptIfItsCoordinatorFindsAllItsCommits() throws Exception {
+        PostgresAccess journal = SharedServer.journal();
+        try (AkkordNode node = node(journal)) {
+            GraphHandle<Integer> graph = node.akkord()
+                    .submit("long", Task.call(PostgresFailoverTest::longEffect).effect());
+            get(BEGUN);
+            timelineAfter(journal, "DELETE FROM " + journal.schema() + ".journal_timeline");
+            graph.onProgress(status -> {
+                if (status.epoch() > 1 && status.workers() > 0) {
+                    RELOADED.complete(true);
+                }
+            });
+
+            assertThat(get(graph.result())).isOne();
+            assertThat(message(node, "long")).isEmpty();
+        }
+    }
+
+    static int longEffect() throws Exception {
+        int run = RUNS.incrementAndGet();
+        BEGUN.complete(true);
+        get(RELOADED);
+        return run;
+    }
+
+    private static long timelineAfter(PostgresAccess journal, String sql) throws SQLException {
+        try (Connection connection = journal.connect("a test");
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            return new TimelineTable(journal.schema()).read(connection);
+        }
+    }
+
+    static final class Account {
+        int balance;
+
+        int add(int amount) {
+            balance += amount;
+            return balance;
+        }
+    }
+
+    private static Task<String> order() {
+        return Task.awaiting("pay", String.class).flatMap(PostgresFailoverTest::payment);
+    }
+
+    static Task<String> payment(String payee) {
+        return Task.call(PostgresFailoverTest::receipt, payee).effect();
+    }
+
+    /** It is too large for an event. */
+    static String receipt(String payee) {
+        return payee + " ".repeat(2000) + EffectToken.current();
+    }
+
+    /** Returns the token of the payment. */
+    private static String pay(AkkordNode node, String payee) throws Exception {
+        node.akkord().signal("order", "pay", payee);
+        String[] receipt = get(node.akkord().submit("order", order()).result()).split(" +");
+        assertThat(receipt[0]).isEqualTo(payee);
+        return receipt[1];
+    }
+
+    private static long fence(AkkordNode node) {
+        AtomicLong token = new AtomicLong();
+        node.akkord().coordination().lock("report").run(Duration.ofMinutes(1), fence -> token.set(fence.token()));
+        return token.get();
+    }
+
+    private static String message(AkkordNode node, String graph) throws Exception {
+        return get(node.akkord().attach(graph).status()).message().orElse("");
+    }
+
+    private String doctor(PostgresServer server) {
+        List<String> findings = new ArrayList<>();
+        String settings = SharedServer.settings(server.access()) + "akkord.directory = \"" + directory + "\"";
+        Doctor.examine(
+                () -> ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()),
+                Duration.ofSeconds(1),
+                finding -> findings.add(finding.text()));
+        return findings.toString();
     }
 
     private static GraphHandle<Integer> submit(AkkordNode node, String id) {

@@ -1,0 +1,46 @@
+package io.akkord.actors.entity;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.persistence.postgres.PostgresDatabase;
+import io.akkord.persistence.timeline.TimelineWatch;
+import org.jspecify.annotations.Nullable;
+
+/** The timeline in which an actor has read a shared journal. What it holds is void in any other. For the actor's thread. */
+public final class ReplayedTimeline {
+
+    private final @Nullable TimelineWatch watch;
+    private @Nullable Runnable listener;
+    private final long changes;
+
+    public ReplayedTimeline(ActorSystem<?> system, NodeSettings.Storage storage) {
+        this.watch = storage.backend().isShared() ? PostgresDatabase.of(system).timeline() : null;
+        this.changes = watch == null ? 0 : watch.changes();
+    }
+
+    public long id() {
+        return watch == null ? 0 : watch.current();
+    }
+
+    public boolean isOver() {
+        return watch != null && watch.changes() != changes;
+    }
+
+    /** Until {@link #close}, the actor gets the message when the timeline ends, or at once if it has ended. */
+    public <M> void onEnd(ActorRef<M> actor, M message) {
+        if (watch != null) {
+            listener = () -> actor.tell(message);
+            watch.subscribe(listener);
+            if (isOver()) {
+                actor.tell(message);
+            }
+        }
+    }
+
+    public void close() {
+        if (watch != null && listener != null) {
+            watch.unsubscribe(listener);
+        }
+    }
+}
