@@ -15,6 +15,7 @@ import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -142,6 +143,9 @@ public final class PostgresEdit implements HistoryEdit {
             for (Map.Entry<String, Series<JournalEntry>> each : put.entrySet()) {
                 run(connection, DELETE_SNAPSHOTS, each.getKey());
                 insert(connection, each.getKey(), each.getValue());
+            }
+            if (!cuts.isEmpty() || !put.isEmpty()) {
+                new TimelineTable(access.schema()).end(connection);
             }
             changeIndex(connection);
             deleteSuperseded(connection);

@@ -37,6 +37,11 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
     }
 
     @Override
+    public boolean isReplaced(int number, int digest) {
+        return values.store().digest(values.graph(), number).orElse(digest) != digest;
+    }
+
+    @Override
     public void release(int number) {
         CompletionStage<Void> unused = ordered.apply(() -> values.release(number));
     }
