@@ -113,6 +113,7 @@ final class AttemptIntake {
     /** The pause before another try is over. */
     void retry(TaskRow row) {
         if (!row.gone && row.state == TaskRow.State.BACKING_OFF) {
+            row.isHeldBack = false;
             slots.becomeReady(row);
         }
     }

@@ -85,22 +85,22 @@ final class ReturnedTasks {
         CodeCheck.refused(tasks, attempts).ifPresent(refused -> port.toSupervisor(graph.id, refused));
     }
 
-    /** This worker is about to leave. Not what has begun to be tried here: it goes on, and is waited for. */
+    /** This worker is about to leave. It keeps only the tasks that have begun and can still go on here. */
     void handBack(WorkerGraph graph) {
         graph.isHandedBack = true;
-        port.toSupervisor(graph.id, takeUntried(graph));
+        port.toSupervisor(graph.id, takeAll(graph, row -> !row.hasBegun() || row.isHeldBack));
     }
 
     /** The graph is paused. A refusal tells the supervisor that these tasks have certainly not started. */
     void recall(WorkerGraph graph) {
-        ToSupervisor.Retracted untried = takeUntried(graph);
+        ToSupervisor.Retracted untried = takeAll(graph, row -> !row.hasBegun());
         port.toSupervisor(graph.id, new ToSupervisor.Refused(untried.tasks(), untried.attempts()));
     }
 
-    private ToSupervisor.Retracted takeUntried(WorkerGraph graph) {
+    private ToSupervisor.Retracted takeAll(WorkerGraph graph, Predicate<TaskRow> which) {
         IntList tasks = new IntList();
         IntList attempts = new IntList();
-        takeOut(graph, row -> !row.hasBegun(), tasks, attempts);
+        takeOut(graph, which, tasks, attempts);
         return new ToSupervisor.Retracted(tasks.toArray(), attempts.toArray());
     }
 

@@ -348,6 +348,17 @@ public final class WorkerCore {
         }
     }
 
+    /** A task may not run while its application starts or stops. It waits for {@link #retry}, unless this worker leaves. */
+    public void heldBack(TaskRow row) {
+        if (row.graph.isHandedBack) {
+            exiting(row);
+            row.graph.markDirty();
+        } else {
+            postponed(row);
+            row.isHeldBack = true;
+        }
+    }
+
     /** A task that polls has found nothing. It runs again after the pause, or on another worker if this one is leaving. */
     public void rescheduled(TaskRow row, long pauseMillis) {
         if (row.graph.isHandedBack) {

@@ -44,4 +44,19 @@ class ExitingBodyTest {
         assertThat(worker.said(ToSupervisor.Retracted.class).stream().map(ToSupervisor.Retracted::tasks))
                 .containsExactly(new int[] {3, 5}, new int[] {4}, new int[0]);
     }
+
+    @Test
+    void aTaskThatAStoppingApplicationHoldsBackGoesBackEvenIfItHasBegun() {
+        OneWorker worker = new OneWorker(2);
+        worker.open(TaskOptions.DEFAULT);
+        worker.dispatch(3, 4);
+        worker.started.get(0).tries = 1;
+
+        worker.core.heldBack(worker.started.get(0));
+        worker.received(new ToWorker.HandBack());
+        worker.core.heldBack(worker.started.get(1));
+
+        assertThat(worker.said(ToSupervisor.Retracted.class).stream().map(ToSupervisor.Retracted::tasks))
+                .containsExactly(new int[] {3}, new int[] {4});
+    }
 }

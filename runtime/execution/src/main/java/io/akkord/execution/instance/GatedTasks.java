@@ -68,7 +68,7 @@ public final class GatedTasks implements TaskGate.Worker {
     /** Takes over a run that has thrown, unless its failure counts. Called under the host's lock. */
     public boolean takes(TaskRow row, @Nullable Throwable error, boolean recalled) {
         if (error instanceof HeldBackException) {
-            core.postponed(row);
+            core.heldBack(row);
             waiting.add(row);
             if (!gate.holds(row.graphId())) {
                 retry();

@@ -88,6 +88,9 @@ public final class TaskRow {
     /** Whether its body has made a call in this attempt. */
     public boolean hasCalled;
 
+    /** Whether it pauses because its application is starting or stopping. */
+    public boolean isHeldBack;
+
     /** Its place among those that became ready. */
     public long sequence;
 
