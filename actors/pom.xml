@@ -99,6 +99,7 @@
                 <exclude>io/akkord/actors/catalogue/**</exclude>
                 <exclude>io/akkord/actors/gateway/**</exclude>
                 <exclude>io/akkord/actors/guard/**</exclude>
+                <exclude>io/akkord/actors/outbox/**</exclude>
                 <exclude>io/akkord/actors/inline/**</exclude>
                 <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
                 <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>

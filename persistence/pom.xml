@@ -131,6 +131,7 @@
               </archive>
               <excludes>
                 <exclude>io/akkord/persistence/audit/**</exclude>
+                <exclude>%regex[io/akkord/persistence/outbox/(?!OutboxRow).*]</exclude>
                 <exclude>io/akkord/persistence/ledger/**</exclude>
                 <exclude>io/akkord/persistence/leveldb/**</exclude>
                 <exclude>io/akkord/persistence/manage/**</exclude>
