@@ -107,6 +107,7 @@ nav:
           - guides/workflows/schedules.md
           - guides/workflows/collections.md
           - guides/workflows/spring.md
+          - guides/workflows/transactions.md
       - Tables and SQL:
           - guides/tables/tables.md
           - guides/tables/sql.md
@@ -134,6 +135,7 @@ nav:
           - guides/operations/security.md
           - guides/operations/sharing.md
           - guides/operations/high-availability.md
+          - guides/operations/postgresql.md
           - guides/operations/kubernetes.md
           - guides/operations/scaling.md
           - guides/operations/backup.md
