@@ -33,6 +33,7 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.manage.Backup;
+import io.akkord.persistence.manage.BackupSource;
 import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
@@ -290,7 +291,11 @@ class PrunedNamesTest {
         prune("backed/up");
         int whole = session().compute("still/whole", payment("pruned by the tool"));
         Path backup = directory.resolve("backup");
-        Backup.take(() -> GraphJournal.of(session().admin().journal()), Optional.empty(), null, backup);
+        Backup.take(
+                () -> GraphJournal.of(session().admin().journal()),
+                Optional.empty(),
+                BackupSource.onlyHistories(),
+                backup);
         NodeSettings restored = TestSettings.in(backup).get();
         NodeSettings.Storage storage = restored.storage();
 

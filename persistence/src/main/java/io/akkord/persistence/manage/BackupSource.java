@@ -2,6 +2,8 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphStatus;
 import io.akkord.persistence.outbox.OutboxRow;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,5 +32,18 @@ public interface BackupSource extends Backup.ResultSource {
     /** Returns the last row of the outbox below an id. */
     default Optional<OutboxRow> outboxRowBelow(long id) {
         return Optional.empty();
+    }
+
+    /** Returns the source for a journal without streams, sent code and pending requests. It refuses questions about them. */
+    static BackupSource onlyHistories() {
+        return (BackupSource) Proxy.newProxyInstance(
+                BackupSource.class.getClassLoader(),
+                new Class<?>[] {BackupSource.class},
+                (proxy, method, arguments) -> {
+                    if (!method.isDefault()) {
+                        throw new IllegalStateException("the backup needs a running cluster for " + method.getName());
+                    }
+                    return InvocationHandler.invokeDefault(proxy, method, arguments);
+                });
     }
 }

@@ -8,6 +8,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
 import io.akkord.persistence.manage.Backup;
+import io.akkord.persistence.manage.BackupSource;
 import io.akkord.persistence.manage.GraphCensus;
 import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.replay.GraphJournal;
@@ -115,8 +116,11 @@ class ManyGraphsTest {
 
     @Test
     void aBackupLoadsTheMarksThatItWritesOnce() {
-        Backup.Report report =
-                Backup.take(() -> GraphJournal.open(journal), Optional.empty(), null, directory.resolve("backup"));
+        Backup.Report report = Backup.take(
+                () -> GraphJournal.open(journal),
+                Optional.empty(),
+                BackupSource.onlyHistories(),
+                directory.resolve("backup"));
 
         assertThat(report.graphs()).isEqualTo(GRAPHS);
         assertThat(loads()).isEqualTo(1);

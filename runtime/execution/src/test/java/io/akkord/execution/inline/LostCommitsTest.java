@@ -18,7 +18,6 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.loop.EventLoop;
 import io.akkord.execution.value.ValueCodec;
-import io.akkord.stream.internal.task.Commit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

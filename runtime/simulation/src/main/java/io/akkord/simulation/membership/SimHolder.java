@@ -133,7 +133,9 @@ final class SimHolder {
             return;
         }
         if (run.random.chance(0.2)) {
-            run.time().after(away + run.random.nanos(TIMEOUT), statement::get);
+            run.time().after(away + run.random.nanos(TIMEOUT), () -> {
+                T unused = statement.get();
+            });
         }
         after(run.random.chance(0.5) ? TIMEOUT : 0, () -> {
             rules.failed();

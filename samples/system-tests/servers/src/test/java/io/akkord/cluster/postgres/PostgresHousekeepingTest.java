@@ -16,6 +16,7 @@ import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.persistence.manage.Backup;
+import io.akkord.persistence.manage.BackupSource;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import java.nio.file.Files;
@@ -180,7 +181,10 @@ class PostgresHousekeepingTest {
             assertThat(command("export", "two", file.toString()).code()).isZero();
             ClusterAdmin admin = node.access().admin();
             Backup.Report backup = Backup.take(
-                    () -> GraphJournal.of(admin.journal()), Optional.empty(), null, directory.resolve("backup"));
+                    () -> GraphJournal.of(admin.journal()),
+                    Optional.empty(),
+                    BackupSource.onlyHistories(),
+                    directory.resolve("backup"));
             assertThat(backup.graphs()).isEqualTo(3);
             assertThat(backup.damaged()).isEmpty();
         }
