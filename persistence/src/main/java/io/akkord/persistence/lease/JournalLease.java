@@ -38,6 +38,9 @@ public final class JournalLease implements AutoCloseable {
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
     private static final Duration OF_TOOL = Duration.ofSeconds(10);
 
+    /** After an upgrade, a removed coordinator of an older release may try to found a cluster for this long. */
+    private static final long OLD_LOCK_MINUTES = 10;
+
     /**
      * @param stableAfter how long a partition must last before the smaller side leaves
      * @param patience how long a predecessor may take to stop before this holder is refused
@@ -151,8 +154,10 @@ public final class JournalLease implements AutoCloseable {
         servesUntilNanos = rules.servesUntilNanos();
         if (isEnforced && isAdvisory) {
             isAdvisory = false;
-            oldLock.close();
+            long minutes = hasJoined && !settings.self().address().isEmpty() ? OLD_LOCK_MINUTES : 0;
+            CompletableFuture.delayedExecutor(minutes, TimeUnit.MINUTES).execute(oldLock::close);
         }
+        peers.afterRenewal();
         for (LeaseStep step : steps) {
             if (carryOut(step, own)) {
                 return true;
@@ -178,11 +183,14 @@ public final class JournalLease implements AutoCloseable {
         return hasRows;
     }
 
-    private boolean mayFound() {
+    private boolean mayFound() throws SQLException {
         if (isEnforced || hasJoined || oldLock.tryFound()) {
             return true;
         }
-        oldLock.holders().ifPresent(names -> report(names, List.of()));
+        String hint = table.isPooled()
+                ? " (a pooler in transaction mode keeps the lock of cluster version 3 until it reconnects; connect directly until the version is raised)"
+                : "";
+        oldLock.holders().ifPresent(names -> report(names + hint, List.of()));
         return false;
     }
 

@@ -80,6 +80,10 @@ public final class LeaseRows implements AutoCloseable {
         return new AddedTables(access.schema()).unusable(connection()).isEmpty();
     }
 
+    boolean isPooled() throws SQLException {
+        return PostgresAccess.isPooled(connection());
+    }
+
     public void renew(LeaseRow row) throws SQLException {
         LeaseRow.Holder holder = row.holder();
         tables.update(

@@ -29,6 +29,8 @@ public interface Peers {
     /** Explains why waiting for these live holders cannot help, if it cannot. Holders of the advisory lock are not listed. */
     Optional<String> obstacle(List<LeaseRow> holders);
 
+    default void afterRenewal() {}
+
     default void down(String member) {}
 
     /** Tells a coordinator that its row was deleted, because it may have no other way to find out. */

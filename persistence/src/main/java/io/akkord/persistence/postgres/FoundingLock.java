@@ -20,12 +20,15 @@ public final class FoundingLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingLock.class);
 
     private static final String KEY = "hashtextextended('akkord ' || ?, 0)";
+    private static final String IS_LOCK =
+            "l.locktype = 'advisory' AND l.granted AND ((l.classid::bigint << 32) | l.objid::bigint) = ";
     private static final long NANOS_BETWEEN_WARNINGS = 60_000_000_000L;
 
     private final PostgresAccess access;
     private final String application;
     private @Nullable Connection connection;
     private boolean held;
+    private boolean hasLocked;
     private boolean silent;
     private long warnedNanos;
 
@@ -39,7 +42,14 @@ public final class FoundingLock implements AutoCloseable {
 
     /** Tries to get the right to found: true if no coordinator of this journal is a member of a cluster now. */
     public synchronized boolean tryFound() {
-        return ask("SELECT pg_try_advisory_lock(" + KEY + ")");
+        // Behind a pooler, the session may have the lock of another program, which it would simply take once more.
+        String isInherited = hasLocked
+                ? "FALSE"
+                : "EXISTS (SELECT FROM pg_locks l WHERE l.pid = pg_backend_pid() AND " + IS_LOCK + "own.key)";
+        boolean isTaken = ask("SELECT CASE WHEN " + isInherited
+                + " THEN FALSE ELSE pg_try_advisory_lock(own.key) END FROM (SELECT " + KEY + " AS key) AS own");
+        hasLocked |= isTaken;
+        return isTaken;
     }
 
     /** This coordinator is a member: nobody may found. Call it again and again; it does nothing if all is well. */
@@ -70,8 +80,7 @@ public final class FoundingLock implements AutoCloseable {
     /** The coordinators that hold the right, as far as the server says; for messages. */
     public synchronized Optional<String> holders() {
         String query = "SELECT string_agg(DISTINCT a.application_name, ', ') FROM pg_locks l JOIN pg_stat_activity a"
-                + " ON a.pid = l.pid WHERE l.locktype = 'advisory' AND l.granted AND a.pid <> pg_backend_pid()"
-                + " AND ((l.classid::bigint << 32) | l.objid::bigint) = " + KEY;
+                + " ON a.pid = l.pid WHERE " + IS_LOCK + KEY;
         try (PreparedStatement statement = connected().prepareStatement(query)) {
             statement.setString(1, access.schema());
             try (ResultSet row = statement.executeQuery()) {
@@ -131,6 +140,7 @@ public final class FoundingLock implements AutoCloseable {
         Connection now = connection;
         connection = null;
         held = false;
+        hasLocked = false;
         if (now != null) {
             try {
                 now.close();

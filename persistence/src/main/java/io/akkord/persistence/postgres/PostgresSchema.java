@@ -191,7 +191,8 @@ public final class PostgresSchema implements StoredVersion {
         }
         List<String> unusable = tables.unusable(connection);
         if (!unusable.isEmpty() && ClusterFeature.COORDINATOR_LEASES.isIn(version)) {
-            throw unusable("version " + version + " needs the tables " + unusable + ", which the user " + access.user()
+            throw new JournalVersionException("in the journal " + access.place() + ", version " + version
+                    + " needs the tables " + unusable + ", which the user " + access.user()
                     + " may not create or write. The schema's owner can add them with \"akkord journal create-schema\", and then run: "
                     + PostgresProblems.grants(access));
         }

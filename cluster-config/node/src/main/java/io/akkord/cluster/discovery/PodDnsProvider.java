@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.execution.handshake.NodeAddresses;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,15 +26,13 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class PodDnsProvider extends akka.io.InetAddressDnsProvider {
     private static final CachePolicy.Ttl TTL = new CachePolicy.Ttl(new FiniteDuration(1, TimeUnit.DAYS));
 
-    /** Returns the settings that Akka needs on a node with this name. They are empty unless it is the name of a pod. */
+    /** Returns the settings that Akka needs on a node with this name, whose peers may have the names of pods. */
     public static Config settingsFor(String host) {
-        return NodeAddresses.ofPod(host)
-                .map(address -> ConfigFactory.parseMap(
-                        Map.of(
-                                "akka.remote.artery.bind.hostname", address.getHostAddress(),
-                                "akka.io.dns.inet-address.provider-object", PodDnsProvider.class.getName()),
-                        "the name of this pod"))
-                .orElseGet(ConfigFactory::empty);
+        Map<String, String> settings =
+                new HashMap<>(Map.of("akka.io.dns.inet-address.provider-object", PodDnsProvider.class.getName()));
+        NodeAddresses.ofPod(host)
+                .ifPresent(address -> settings.put("akka.remote.artery.bind.hostname", address.getHostAddress()));
+        return ConfigFactory.parseMap(settings, "the name of this pod");
     }
 
     @Override

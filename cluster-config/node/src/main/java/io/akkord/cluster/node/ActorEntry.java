@@ -11,6 +11,8 @@ import io.akkord.api.Results;
 import io.akkord.cluster.monitor.Measuring;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.execution.log.Notice;
+import io.akkord.persistence.store.JournalVersionException;
 import io.akkord.persistence.store.StoredVersion;
 import java.util.List;
 import java.util.Optional;
@@ -129,11 +131,20 @@ final class ActorEntry implements NodeActors {
             ClusterVersions versions = ClusterVersions.get(system);
             versions.follow(stored);
             if (raises && stored.isShared()) {
-                Results.await(versions.raiseIfSupported(List.of()));
+                raiseIfPossible(versions);
             } else if (raises) {
                 versions.raise();
             }
         });
+    }
+
+    /** A program whose database user may not add tables keeps running at its old version. */
+    private static void raiseIfPossible(ClusterVersions versions) {
+        try {
+            Results.await(versions.raiseIfSupported(List.of()));
+        } catch (JournalVersionException lacksTables) {
+            Notice.give("the cluster stays at version " + versions.version() + ": " + lacksTables.getMessage());
+        }
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.akkord.persistence.lease.ProcessIdentity;
 import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.store.LeaseFence;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ final class CoordinatorPeers implements Peers {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPeers.class);
     private static final Duration PREDECESSOR_STOPS = Duration.ofSeconds(5);
+    private static final int RENEWALS_BETWEEN_DISMISSALS = 10;
     private static final String NOT_SHARED =
             "To share it, set akkord.discovery.method = database on all nodes, or list the"
                     + " coordinators in akkord.join. For a separate cluster, use another akkord.journal.postgresql.schema";
@@ -47,6 +49,8 @@ final class CoordinatorPeers implements Peers {
     private final Cluster cluster;
     private final CompletableFuture<Void> up;
     private final @Nullable Joining joining;
+    private final List<LeaseRow> predecessors = new ArrayList<>();
+    private long renewals;
     private List<HostPort> tried = List.of();
     private long connectFailures;
 
@@ -82,8 +86,11 @@ final class CoordinatorPeers implements Peers {
             system.systemActorOf(
                     Behaviors.receive(String.class)
                             .onMessageEquals(self.id(), () -> {
-                                lease.resign(CoordinatorLease.EXPIRED);
-                                return Behaviors.stopped();
+                                // The sender may use a copy of the database.
+                                if (!lease.isValid()) {
+                                    lease.resign(CoordinatorLease.EXPIRED);
+                                }
+                                return Behaviors.same();
                             })
                             .build(),
                     actorName(self.id()),
@@ -172,7 +179,7 @@ final class CoordinatorPeers implements Peers {
 
     @Override
     public boolean reaches(List<LeaseRow> holders) {
-        if (!plan.joinsOthers()) {
+        if (!plan.joinsOthers() && (joining == null || !joining.wasMember())) {
             return holders.isEmpty();
         }
         return CompletableFuture.allOf(holders.stream()
@@ -225,6 +232,19 @@ final class CoordinatorPeers implements Peers {
     public void dismiss(LeaseRow expired) {
         if (!expired.holder().address().isEmpty()) {
             actorOf(expired).tell(expired.id(), ActorRef.noSender());
+            if (!up.isDone()) {
+                predecessors.add(expired);
+            }
+        }
+    }
+
+    /** A former cluster that has missed its dismissal keeps its workers for as long as it cannot reach the database. */
+    @Override
+    public void afterRenewal() {
+        if (Members.all(system).stream().anyMatch(member -> member.hasRole(Role.WORKER.word()))) {
+            predecessors.clear();
+        } else if (++renewals % RENEWALS_BETWEEN_DISMISSALS == 0 && up.isDone()) {
+            predecessors.forEach(this::dismiss);
         }
     }
 

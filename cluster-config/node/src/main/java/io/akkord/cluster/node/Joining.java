@@ -74,6 +74,10 @@ final class Joining {
     }
 
     private void explain(ActorSystem<?> system, CompletableFuture<?> over, CompletableFuture<Void> refused) {
+        if (plan.discovers() && !plan.needsLease() && !coordinators.isEmpty()) {
+            // The discovery may be unavailable while the former coordinators still run.
+            ActorSystems.join(system, coordinators);
+        }
         List<HostPort> tried = discover(system, over, plan.join());
         while (!isDoneSoon(over)) {
             tried = discover(system, over, tried);
@@ -115,6 +119,10 @@ final class Joining {
             }
             return List.of();
         }
+    }
+
+    boolean wasMember() {
+        return wasMember;
     }
 
     /** Those that were tried last. */

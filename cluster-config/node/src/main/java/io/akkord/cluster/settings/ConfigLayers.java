@@ -155,12 +155,14 @@ public final class ConfigLayers {
     private static Config layer(Config user, List<String> names) {
         Config all = resolve(user, names);
         Optional<Discovery> discovery = SettingsReader.discovery(all);
-        if (discovery.isEmpty() || writtenText(all, SettingTable.HOST.path()).isPresent()) {
+        if (discovery.isEmpty()) {
             return all;
         }
-        String host = discovery.get().host(all);
+        Optional<String> written = writtenText(all, SettingTable.HOST.path());
+        String host = written.orElseGet(() -> discovery.get().host(all));
         return resolve(
-                withHost(user, host, SettingTable.DISCOVERY.path()).withFallback(PodDnsProvider.settingsFor(host)),
+                (written.isPresent() ? user : withHost(user, host, SettingTable.DISCOVERY.path()))
+                        .withFallback(PodDnsProvider.settingsFor(host)),
                 names);
     }
 

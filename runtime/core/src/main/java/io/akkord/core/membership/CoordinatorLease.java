@@ -36,6 +36,7 @@ public final class CoordinatorLease {
     private List<LeaseRow> others = List.of();
     private GossipView gossip = GossipView.alone(false);
     private long renewal;
+    private int foreignRenewals;
     private long sentNanos;
     private long contactNanos;
     private long admittedNanos;
@@ -90,7 +91,7 @@ public final class CoordinatorLease {
             steps.add(resign(EXPIRED));
         } else {
             isAdmitted = false;
-            steps.addAll(asCandidate());
+            steps.addAll(asCandidate(isEnforced));
         }
         rows.stream()
                 .filter(row -> !hasResigned && !isOwn(row) && ages.isExpired(row, sentNanos))
@@ -98,20 +99,25 @@ public final class CoordinatorLease {
         return steps;
     }
 
-    private List<LeaseStep> asCandidate() {
+    /** Rows that are never renewed may be a copy of those of a running cluster, which must not be joined. */
+    private List<LeaseStep> asCandidate(boolean isEnforced) {
         if (others.isEmpty()) {
             return List.of(new LeaseStep.Found());
         }
         String cluster = others.get(0).cluster();
-        LeaseStep wait =
+        LeaseStep.Wait wait =
                 new LeaseStep.Wait(others, others.stream().anyMatch(row -> ages.isRenewedWithin(row, Duration.ZERO)));
-        if (gossip.isMember()) {
-            return List.of(
-                    others.stream().anyMatch(row -> gossip.reaches(row.id()))
-                            ? new LeaseStep.Enter(cluster, List.of())
-                            : wait);
+        if (!gossip.isMember()) {
+            boolean hasSeed = seeds().stream()
+                    .anyMatch(row -> ages.isRenewedWithin(row, row.holder().lease()));
+            return hasSeed ? List.of(new LeaseStep.Enter(cluster, others), wait) : List.of(wait);
         }
-        return seeds().isEmpty() ? List.of(wait) : List.of(new LeaseStep.Enter(cluster, others), wait);
+        if (others.stream().anyMatch(row -> gossip.reaches(row.id()))) {
+            return List.of(new LeaseStep.Enter(cluster, List.of()));
+        }
+        boolean isHopeless =
+                isEnforced && wait.areAlive() && ++foreignRenewals > 2 * LEASES_TO_JOIN * RENEWALS_PER_LEASE;
+        return List.of(isHopeless ? resign("it has joined another cluster than the one that uses its journal") : wait);
     }
 
     private List<LeaseStep> asHolder(List<LeaseRow> admitted, boolean isEnforced) {

@@ -9,6 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresSchema;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,6 +48,27 @@ class EqualReplicasTest {
             sql("ALTER ROLE older_replica LOGIN");
             assertThat(order.await()).isEqualTo(7);
         }
+    }
+
+    @Test
+    @Timeout(120)
+    void aServiceWhoseUserMayNotAddTablesKeepsRunningAtItsOldVersion() throws Exception {
+        new PostgresSchema(journal).create();
+        sql(
+                """
+        DROP TABLE %1$s.coordinator_lease, %1$s.current_cluster, %1$s.stored_file, %1$s.journal_timeline, %1$s.outbox;
+        UPDATE %1$s.journal_schema SET version = 3;
+        CREATE ROLE modest_replica LOGIN PASSWORD 'modest';
+        GRANT USAGE ON SCHEMA %1$s TO modest_replica;
+        GRANT ALL ON ALL TABLES IN SCHEMA %1$s TO modest_replica;
+        GRANT USAGE ON ALL SEQUENCES IN SCHEMA %1$s TO modest_replica"""
+                        .formatted(journal.schema()));
+        try (AkkordNode node =
+                replica(new PostgresAccess(journal.url(), "modest_replica", "modest", journal.schema()))) {
+            assertThat(node.akkord().compute("long", Task.call(String::repeat, "ab", 1000)))
+                    .hasSize(2000);
+        }
+        assertThat(new PostgresSchema(journal).read()).isEqualTo(3);
     }
 
     private AkkordNode replica(PostgresAccess access) {
