@@ -23,6 +23,11 @@ public final class ReplayedTimeline {
         return watch == null ? 0 : watch.current();
     }
 
+    /** Whether the actor's state was read in the timeline with this id. */
+    public boolean is(long timeline) {
+        return id() == timeline && !isOver();
+    }
+
     public boolean isOver() {
         return watch != null && watch.changes() != changes;
     }

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -49,7 +50,7 @@ record OutboxCourier(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Jo
 
     private CompletionStage<OutboxDelivery> send(OutboxTable.Claim row, long expiry) {
         try {
-            return sendFrom(0, GraphId.ofKey(row.graphKey()), OutboxRequest.decode(row.request()), expiry)
+            return sendFrom(0, row, OutboxRequest.decode(row.request()), expiry)
                     .exceptionally(silence -> OutboxDelivery.UNANSWERED);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedStage(
@@ -60,7 +61,9 @@ record OutboxCourier(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Jo
     }
 
     /** Nothing is sent under an expired claim, because the graph may have been started and deleted meanwhile. */
-    private CompletionStage<OutboxDelivery> sendFrom(int part, GraphId graph, OutboxRequest request, long expiry) {
+    private CompletionStage<OutboxDelivery> sendFrom(
+            int part, OutboxTable.Claim row, OutboxRequest request, long expiry) {
+        GraphId graph = GraphId.ofKey(row.graphKey());
         Duration left = Duration.ofNanos(expiry - System.nanoTime());
         if (left.toMillis() <= 0) {
             return CompletableFuture.completedStage(OutboxDelivery.UNANSWERED);
@@ -68,10 +71,11 @@ record OutboxCourier(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Jo
         return Replies.<ClientReply>ask(
                         system,
                         self -> gateway.tell(new GatewayCommand.ToGraph(
-                                graph.value(), request.command(part, ActorRecipient.of(self)))),
+                                graph.value(),
+                                request.command(part, Optional.of(row.timeline()), ActorRecipient.of(self)))),
                         left)
                 .thenCompose(reply -> reply instanceof ClientReply.PartTaken wanted
-                        ? sendFrom(wanted.next(), graph, request, expiry)
+                        ? sendFrom(wanted.next(), row, request, expiry)
                         : CompletableFuture.completedStage(OutboxDelivery.of(reply)));
     }
 

@@ -29,6 +29,7 @@ import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.JournalMeter;
 import io.akkord.api.GraphId;
+import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -189,6 +190,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             if (command instanceof Reload || timeline.isOver()) {
                 return Effect().stop();
             }
+            if (command instanceof GraphCommand.Relayable request && isOfAnotherTimeline(request)) {
+                request.replyTo().tell(OutboxDelivery.inAnotherTimeline());
+                return Effect().none();
+            }
             if (command instanceof SupervisorMessage.Expire) {
                 rest(state);
                 return end();
@@ -205,6 +210,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             }
             return host == null ? Effect().stop() : atGate(host.supervisor(), state, command);
         };
+    }
+
+    private boolean isOfAnotherTimeline(GraphCommand.Relayable request) {
+        return request.timeline().isPresent() && !timeline.is(request.timeline().get());
     }
 
     private void rest(GraphState state) {

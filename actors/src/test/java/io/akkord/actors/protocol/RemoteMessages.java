@@ -231,6 +231,17 @@ public final class RemoteMessages {
                 new GraphCommand.SignalPart(-5, 1, new byte[] {1, 2}, client),
                 new GraphCommand.SendSignal(
                         -5, "approved", List.of("java.lang.Boolean"), 3, 77, new byte[] {3}, client),
+                new GraphCommand.SendSignal(5, "paid", List.of(), 1, 77, new byte[] {3}, client, Optional.of(0L)),
+                new GraphCommand.SubmitGraph(
+                        1,
+                        5,
+                        GraphOptions.DEFAULT,
+                        false,
+                        7,
+                        bytes(9),
+                        client,
+                        Optional.empty(),
+                        Optional.of(Long.MIN_VALUE)),
                 new GraphCommand.SetScheduleWithPolicies(
                         "0 3 * * *", "Europe/Berlin", Schedule.Overlap.SKIP, 60_000, new byte[] {6, 0}, client),
                 new GraphCommand.TriggerRun(7, "ada", client),

@@ -3,6 +3,7 @@ package io.akkord.persistence.outbox;
 import io.akkord.api.GraphId;
 import io.akkord.execution.outbox.OutboxWriter;
 import io.akkord.persistence.postgres.IndexTables;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,9 +20,10 @@ public record OutboxTable(IndexTables tables) {
     /** Only the first pending row of a graph can be claimed, and starts come before signals. */
     private static final String CLAIM =
             """
-            WITH chosen AS MATERIALIZED (%s FOR UPDATE SKIP LOCKED)
-            UPDATE %%1$s.outbox SET tries = tries + 1, due = now() + interval '%d seconds'
-            WHERE id = ANY (ARRAY(SELECT id FROM chosen)) RETURNING id, tries, graph_key, request""";
+            WITH chosen AS MATERIALIZED (%1$s FOR UPDATE SKIP LOCKED)
+            UPDATE %%1$s.outbox SET tries = tries + 1, due = now() + interval '%2$d seconds'
+            WHERE id = ANY (ARRAY(SELECT id FROM chosen)) AND %3$s IS NOT NULL
+        RETURNING id, tries, graph_key, request, %3$s""";
 
     private static final String FIRST =
             "SELECT id FROM %1$s.outbox WHERE NOT refused AND graph_key = KEY ORDER BY is_signal, id LIMIT 1";
@@ -39,8 +41,11 @@ public record OutboxTable(IndexTables tables) {
             WHERE own.id = ? AND own.tries = ? AND other.graph_key = own.graph_key AND NOT other.refused
               AND (other.id = own.id OR (other.is_signal AND NOT own.is_signal AND other.transaction_id = own.transaction_id))""";
 
-    /** @param tries fences the coordinator that has this claim once another one has taken the row over */
-    public record Claim(long id, int tries, String graphKey, byte[] request) {}
+    /**
+     * @param tries fences the coordinator that has this claim once another one has taken the row over
+     * @param timeline in any other timeline the claim is void, because its delivery may be lost and its id may be another row's
+     */
+    public record Claim(long id, int tries, String graphKey, byte[] request, long timeline) {}
 
     /** A row as an operator sees it. */
     public record Entry(long id, GraphId graph, boolean isSignal, Instant created, boolean isRefused, String problem) {}
@@ -59,32 +64,43 @@ public record OutboxTable(IndexTables tables) {
 
     /** Deletes a delivered row, and claims the next one of its graph. */
     public List<Claim> finish(Connection connection, Claim row) throws SQLException {
-        tables.update(connection, "DELETE FROM %s.outbox WHERE id = ?", row.id());
+        tables.update(connection, "DELETE FROM %s.outbox WHERE id = ?" + inTimeline(), row.id(), row.timeline());
         return claimAll(connection, DUE + " AND id = (" + FIRST.replace("KEY", "?") + ")", row.graphKey());
     }
 
     private List<Claim> claimAll(Connection connection, String choice, Object value) throws SQLException {
         return tables.query(
                 connection,
-                CLAIM.formatted(choice, CLAIM_TIME.toSeconds()),
-                row -> new Claim(row.getLong(1), row.getInt(2), row.getString(3), row.getBytes(4)),
+                CLAIM.formatted(choice, CLAIM_TIME.toSeconds(), timeline()),
+                row -> new Claim(row.getLong(1), row.getInt(2), row.getString(3), row.getBytes(4), row.getLong(5)),
                 value);
+    }
+
+    private String timeline() {
+        return new TimelineTable(tables.schema()).expression();
+    }
+
+    private String inTimeline() {
+        return " AND " + timeline() + " = ?";
     }
 
     /** Notes why a row waits. It is tried again when its claim has expired. */
     public boolean postpone(Connection connection, Claim row, String problem) throws SQLException {
         return tables.update(
                         connection,
-                        "UPDATE %s.outbox SET problem = ? WHERE id = ? AND tries = ?",
+                        "UPDATE %s.outbox SET problem = ? WHERE id = ? AND tries = ?" + inTimeline(),
                         storable(problem),
                         row.id(),
-                        row.tries())
+                        row.tries(),
+                        row.timeline())
                 > 0;
     }
 
-    /** Returns false if the claim has been taken over. */
+    /** Returns false if the claim is void or has been taken over. */
     public boolean refuse(Connection connection, Claim row, String problem) throws SQLException {
-        return tables.update(connection, REFUSE, storable(problem), row.id(), row.tries()) > 0;
+        return tables.update(
+                        connection, REFUSE + inTimeline(), storable(problem), row.id(), row.tries(), row.timeline())
+                > 0;
     }
 
     private static String storable(String text) {

@@ -28,7 +28,7 @@ public record TimelineTable(String schema) {
         RETURNING id""";
 
     /** Returns an SQL expression for the id, which is null if the timeline has ended. */
-    String expression() {
+    public String expression() {
         return "(SELECT id FROM " + schema + ".journal_timeline AS old WHERE " + IS_VALID + ")";
     }
 

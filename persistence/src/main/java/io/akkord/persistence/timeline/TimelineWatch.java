@@ -59,10 +59,12 @@ public final class TimelineWatch {
 
     /** It reads again under the lock, so that a late answer cannot bring an earlier timeline back. */
     private synchronized void refresh(Connection connection) throws SQLException {
-        long before = current;
-        current = table.read(connection);
-        if (hasTable && current != before) {
-            changes.incrementAndGet();
+        long present = table.read(connection);
+        boolean hasChanged = hasTable && present != current;
+        // Whoever sees the new id must also see that the former timeline is over.
+        changes.addAndGet(hasChanged ? 1 : 0);
+        current = present;
+        if (hasChanged) {
             LOG.warn(
                     "the journal's database was restarted, restored or replaced by a standby, and may have lost its last commits; all state is read from it again");
             List.copyOf(listeners).forEach(Runnable::run);

@@ -1,5 +1,6 @@
 package io.akkord.core.outbox;
 
+import io.akkord.api.Attributes;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.protocol.ClientReply;
 import java.time.Duration;
@@ -8,6 +9,13 @@ import java.time.Duration;
 public record OutboxDelivery(Outcome outcome, String problem) {
 
     public static final OutboxDelivery UNANSWERED = new OutboxDelivery(Outcome.POSTPONED, "its graph has not answered");
+
+    /** Returns the reply of a supervisor whose timeline is not that of the claim. One of the two is about to be renewed. */
+    public static ClientReply inAnotherTimeline() {
+        return new ClientReply.Refused(
+                "the journal's database was restarted or replaced during the delivery",
+                Attributes.NONE.with(AttributeKeys.TEMPORARY, true));
+    }
 
     public enum Outcome {
         DELIVERED,

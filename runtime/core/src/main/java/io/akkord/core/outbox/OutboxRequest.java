@@ -30,7 +30,7 @@ public sealed interface OutboxRequest {
     byte[] content();
 
     /** Returns the command that carries a part of the content. An index beyond the last part means the last part. */
-    GraphCommand command(int index, Recipient<ClientReply> replyTo);
+    GraphCommand command(int index, Optional<Long> timeline, Recipient<ClientReply> replyTo);
 
     byte[] encode();
 
@@ -50,7 +50,7 @@ public sealed interface OutboxRequest {
             implements OutboxRequest {
 
         @Override
-        public GraphCommand command(int index, Recipient<ClientReply> replyTo) {
+        public GraphCommand command(int index, Optional<Long> timeline, Recipient<ClientReply> replyTo) {
             int last = lastPart(content);
             return index < last
                     ? new GraphCommand.SubmitPart(0, index, part(content, index), replyTo)
@@ -62,7 +62,8 @@ public sealed interface OutboxRequest {
                             life,
                             part(content, last),
                             replyTo,
-                            inheritedPool);
+                            inheritedPool,
+                            timeline);
         }
 
         @Override
@@ -104,12 +105,19 @@ public sealed interface OutboxRequest {
     record Signal(long id, String name, List<String> types, byte[] content) implements OutboxRequest {
 
         @Override
-        public GraphCommand command(int index, Recipient<ClientReply> replyTo) {
+        public GraphCommand command(int index, Optional<Long> timeline, Recipient<ClientReply> replyTo) {
             int last = lastPart(content);
             return index < last
                     ? new GraphCommand.SignalPart(id, index, part(content, index), replyTo)
                     : new GraphCommand.SendSignal(
-                            id, name, types, last + 1, SegmentCodec.digest(content), part(content, last), replyTo);
+                            id,
+                            name,
+                            types,
+                            last + 1,
+                            SegmentCodec.digest(content),
+                            part(content, last),
+                            replyTo,
+                            timeline);
         }
 
         @Override

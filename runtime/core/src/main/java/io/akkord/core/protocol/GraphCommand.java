@@ -17,6 +17,12 @@ public sealed interface GraphCommand {
         Recipient<ClientReply> replyTo();
     }
 
+    /** A request that may come from the outbox. */
+    sealed interface Relayable extends OfClient {
+        /** If present, only a supervisor that has read the journal in this timeline may take the request. */
+        Optional<Long> timeline();
+    }
+
     /**
      * From a worker: a frame of the link, or a bare acknowledgement if {@code number} is 0.
      *
@@ -52,8 +58,21 @@ public sealed interface GraphCommand {
             long life,
             byte[] lastPart,
             Recipient<ClientReply> replyTo,
-            @Added Optional<String> inheritedPool)
-            implements GraphCommand, OfClient {
+            @Added Optional<String> inheritedPool,
+            @Added Optional<Long> timeline)
+            implements GraphCommand, Relayable {
+        public SubmitGraph(
+                int parts,
+                long digest,
+                GraphOptions options,
+                boolean open,
+                long life,
+                byte[] lastPart,
+                Recipient<ClientReply> replyTo,
+                Optional<String> inheritedPool) {
+            this(parts, digest, options, open, life, lastPart, replyTo, inheritedPool, Optional.empty());
+        }
+
         public SubmitGraph(
                 int parts,
                 long digest,
@@ -227,8 +246,20 @@ public sealed interface GraphCommand {
             int parts,
             long digest,
             byte[] lastPart,
-            Recipient<ClientReply> replyTo)
-            implements GraphCommand, OfClient {}
+            Recipient<ClientReply> replyTo,
+            @Added Optional<Long> timeline)
+            implements GraphCommand, Relayable {
+        public SendSignal(
+                long id,
+                String name,
+                List<String> types,
+                int parts,
+                long digest,
+                byte[] lastPart,
+                Recipient<ClientReply> replyTo) {
+            this(id, name, types, parts, digest, lastPart, replyTo, Optional.empty());
+        }
+    }
 
     /** From a client: the times of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}. */
     record SetSchedule(String cron, String zone, byte[] run, Recipient<ClientReply> replyTo)

@@ -11,6 +11,7 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.execution.outbox.OutboxWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -54,7 +55,8 @@ record OutboxClient(GatewayClient gateway) {
     private void deliver(GraphId graph, OutboxRequest request) {
         ClientReply reply = new ClientReply.PartTaken(0);
         while (reply instanceof ClientReply.PartTaken wanted) {
-            reply = gateway.finish(gateway.ask(graph.value(), client -> request.command(wanted.next(), client)));
+            reply = gateway.finish(
+                    gateway.ask(graph.value(), client -> request.command(wanted.next(), Optional.empty(), client)));
         }
         OutboxDelivery delivery = OutboxDelivery.of(reply);
         if (delivery.outcome() != OutboxDelivery.Outcome.DELIVERED) {

@@ -21,6 +21,7 @@ import io.akkord.persistence.outbox.OutboxTable;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -196,6 +197,29 @@ public class OutboxTest {
         connection.commit();
         sql("UPDATE %s.outbox SET due = DEFAULT");
         assertThat(result("hanging")).isEqualTo("a");
+    }
+
+    @Test
+    void aClaimChangesNoRowAfterItsTimelineHasEnded() throws SQLException {
+        String schema = SharedServer.journal().schema();
+        OutboxTable table = new OutboxTable(new IndexTables(schema));
+        TimelineTable timeline = new TimelineTable(schema);
+        table.tables()
+                .execute(
+                        connection,
+                        "INSERT INTO %s.outbox (graph_key, is_signal, request) VALUES ('one', FALSE, ''), ('two', FALSE, '')");
+        OutboxTable.Claim stale = table.claim(connection, 1).get(0);
+        timeline.end(connection);
+        table.finish(connection, stale);
+        assertThat(table.list(connection)).hasSize(2);
+        assertThat(table.claim(connection, 1)).isEmpty();
+
+        timeline.read(connection);
+        assertThat(table.refuse(connection, stale, "void")).isFalse();
+        assertThat(table.postpone(connection, stale, "void")).isFalse();
+        table.finish(connection, stale);
+        table.finish(connection, table.claim(connection, 1).get(0));
+        assertThat(table.list(connection)).map(OutboxTable.Entry::id).containsExactly(stale.id());
     }
 
     @Test

@@ -14,8 +14,10 @@ import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.Doctor;
 import io.akkord.cluster.survival.Mixing;
+import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.timeline.TimelineTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,6 +151,42 @@ class PostgresFailoverTest {
 
             assertThat(get(graph.result())).isOne();
             assertThat(message(node, "long")).isEmpty();
+        }
+    }
+
+    /** It waits for a claim to expire. */
+    @Test
+    @Tag("release")
+    void aSupervisorDoesNotAcknowledgeARowOfTheOutboxFromItsMemoryOfALostCommit() throws Exception {
+        PostgresAccess journal = SharedServer.journal();
+        IndexTables tables = new IndexTables(journal.schema());
+        try (AkkordNode node = node(journal);
+                Connection connection = journal.connect("a test")) {
+            GraphHandle<String> graph = node.akkord()
+                    .submit(
+                            "relayed",
+                            Task.awaiting("go", String.class).flatMap(name -> Task.awaiting(name, String.class)));
+            String history = GraphHistories.idOf(graph.id());
+            long kept = tables.query(
+                            connection,
+                            "SELECT max(sequence_number) FROM %s.event_journal WHERE persistence_id = ?",
+                            row -> row.getLong(1),
+                            history)
+                    .get(0);
+            node.akkord().signal("relayed", "pay", "ada", "key");
+
+            connection.setAutoCommit(false);
+            node.akkord().inTransaction(connection).signal("relayed", "pay", "ada", "key");
+            node.akkord().inTransaction(connection).signal("relayed", "go", "pay");
+            tables.update(
+                    connection,
+                    "DELETE FROM %s.event_journal WHERE persistence_id = ? AND sequence_number > ?",
+                    history,
+                    kept);
+            tables.update(connection, "UPDATE %s.journal_timeline SET id = 7, written_by = txid_current()");
+            connection.commit();
+
+            assertThat(get(graph.result())).isEqualTo("ada");
         }
     }
 
