@@ -166,7 +166,6 @@ public final class WorkerCore {
         WorkerGraph graph = graphOf(graphId, open.anew() || isAnother);
         graph.branch = branch;
         graph.marks = marks;
-        graph.links++;
         open(graph, open);
     }
 

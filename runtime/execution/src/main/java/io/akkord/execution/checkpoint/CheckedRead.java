@@ -21,11 +21,19 @@ record CheckedRead<T>(@Nullable T value, int digest, String problem) {
 
     /** A reader of whole files. An unchecked exception of the given reader comes out only if the file is intact. */
     static <T> ResultReader<CheckedRead<T>> of(GraphId graph, int task, ResultReader<T> reader) {
+        return of(graph, task, 0, reader);
+    }
+
+    /** @param branch unless it is 0, a result of another branch is not trusted */
+    static <T> ResultReader<CheckedRead<T>> of(GraphId graph, int task, long branch, ResultReader<T> reader) {
         return (file, size) -> {
             CheckpointHeader header = CheckpointHeader.read(file.readNBytes(CheckpointHeader.LENGTH))
                     .orElse(null);
             if (header == null || !header.isOf(graph, task)) {
                 return damaged("its header is damaged or belongs to another task");
+            }
+            if (branch != 0 && header.format() != CheckpointHeader.formatOf(branch)) {
+                return damaged("it was computed in another timeline of the journal's database");
             }
             long length = size - CheckpointHeader.LENGTH;
             if (header.length() != length) {

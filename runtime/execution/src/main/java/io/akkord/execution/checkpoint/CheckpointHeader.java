@@ -8,20 +8,30 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What stands before a stored result, big-endian: {@code AKCP} (4), format 1 (4), CRC32C of the graph's name (4), task (4),
+ * What stands before a stored result, big-endian: {@code AKCP} (4), format (4), CRC32C of the graph's name (4), task (4),
  * length of the result (8), its CRC32C (4), CRC32C of the header before it (4).
  *
  * @param graph CRC32C of the graph's name, so that a file in a wrong place is found
  * @param digest CRC32C of the result
+ * @param format 1, or a negative number that stands for the branch of the graph in which the result was computed
  */
-record CheckpointHeader(int graph, int task, long length, int digest) {
+record CheckpointHeader(int graph, int task, long length, int digest, int format) {
 
     static final int LENGTH = 32;
     private static final int MAGIC = 0x414B4350;
     private static final int FORMAT = 1;
 
     static CheckpointHeader of(GraphId graph, int task, ResultBytes result) {
-        return new CheckpointHeader(nameOf(graph), task, result.size(), result.digest());
+        return of(graph, task, result, 0);
+    }
+
+    static CheckpointHeader of(GraphId graph, int task, ResultBytes result, long branch) {
+        return new CheckpointHeader(nameOf(graph), task, result.size(), result.digest(), formatOf(branch));
+    }
+
+    /** A graph leaves the branch 0 only at a cluster version whose nodes all read the other formats. */
+    static int formatOf(long branch) {
+        return branch == 0 ? FORMAT : Long.hashCode(branch) | Integer.MIN_VALUE;
     }
 
     private static int nameOf(GraphId graph) {
@@ -32,7 +42,7 @@ record CheckpointHeader(int graph, int task, long length, int digest) {
     byte[] toBytes() {
         ByteBuffer out = ByteBuffer.allocate(LENGTH);
         out.putInt(MAGIC)
-                .putInt(FORMAT)
+                .putInt(format)
                 .putInt(graph)
                 .putInt(task)
                 .putLong(length)
@@ -46,10 +56,13 @@ record CheckpointHeader(int graph, int task, long length, int digest) {
             return Optional.empty();
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        boolean valid =
-                in.getInt() == MAGIC && in.getInt() == FORMAT && in.getInt(LENGTH - 4) == crc(bytes, 0, LENGTH - 4);
+        int magic = in.getInt();
+        int format = in.getInt();
+        boolean valid = magic == MAGIC
+                && (format == FORMAT || format < 0)
+                && in.getInt(LENGTH - 4) == crc(bytes, 0, LENGTH - 4);
         return valid
-                ? Optional.of(new CheckpointHeader(in.getInt(), in.getInt(), in.getLong(), in.getInt()))
+                ? Optional.of(new CheckpointHeader(in.getInt(), in.getInt(), in.getLong(), in.getInt(), format))
                 : Optional.empty();
     }
 

@@ -144,16 +144,39 @@ public final class CheckpointStore {
      */
     public <T> Optional<T> storeFirst(
             GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, ResultReader<T> reader) {
-        if (write(
-                graph,
-                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible),
-                false)) {
+        return storeFirst(graph, task, encoded, beforeVisible, reader, Branch.FIRST);
+    }
+
+    /** As the other {@code storeFirst}, but replaces a result of another branch, where the number may be another task's. */
+    public <T> Optional<T> storeFirst(
+            GraphId graph,
+            int task,
+            ResultBytes encoded,
+            Runnable beforeVisible,
+            ResultReader<T> reader,
+            Branch branch) {
+        ResultFiles.Draft draft =
+                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded, branch.id()), encoded, beforeVisible);
+        if (write(graph, draft, false)) {
             return Optional.empty();
         }
-        return read(graph, task, reader).or(() -> {
-            store(graph, task, encoded, beforeVisible);
-            return Optional.empty();
-        });
+        if (branch.id() != 0) {
+            branch.requireCurrent().run();
+        }
+        Optional<T> first = read(graph, task, branch.id(), reader);
+        if (first.isEmpty()) {
+            write(graph, draft, true);
+        }
+        return first;
+    }
+
+    /**
+     * The branch of its graph in which an attempt runs. Each possible loss of commits begins another one.
+     *
+     * @param requireCurrent throws if the attempt is outdated, so that it replaces nothing of a later branch
+     */
+    public record Branch(long id, Runnable requireCurrent) {
+        static final Branch FIRST = new Branch(0, () -> {});
     }
 
     /**
@@ -242,8 +265,12 @@ public final class CheckpointStore {
 
     /** What the reader makes of a stored result of any size; empty if there is none that can be trusted. */
     public <T> Optional<T> read(GraphId graph, int task, ResultReader<T> reader) {
+        return read(graph, task, 0, reader);
+    }
+
+    private <T> Optional<T> read(GraphId graph, int task, long branch, ResultReader<T> reader) {
         try {
-            CheckedRead<T> read = files.read(folderOf(graph).fileOf(task), CheckedRead.of(graph, task, reader));
+            CheckedRead<T> read = files.read(folderOf(graph).fileOf(task), CheckedRead.of(graph, task, branch, reader));
             T value = read.value();
             if (value != null) {
                 return Optional.of(value);

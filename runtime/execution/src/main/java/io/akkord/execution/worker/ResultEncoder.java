@@ -135,30 +135,18 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                         beforeVisible.run();
                     };
                     if (task.options().impure()) {
-                        if (task.isOnlyAttemptAfterLoss() && storeOverLostWork(store, task, bytes, check)) {
-                            return Optional.<Encoded>empty();
-                        }
                         return store.storeFirst(
-                                graph, task.task(), bytes, check, (in, size) -> Encoded.stored(in, size, codec));
+                                graph,
+                                task.task(),
+                                bytes,
+                                check,
+                                (in, size) -> Encoded.stored(in, size, codec),
+                                new CheckpointStore.Branch(task.graph.branch, () -> awaitSupervisor(task)));
                     }
                     store.storeOrOverwrite(graph, task.task(), bytes, check, () -> awaitSupervisor(task));
                     return Optional.<Encoded>empty();
                 })
                 .orElse(result);
-    }
-
-    /** Returns false if the result that is already there may be that of a later attempt. */
-    private boolean storeOverLostWork(CheckpointStore store, TaskRow task, ResultBytes bytes, Runnable check) {
-        GraphId graph = new GraphId(task.graphId());
-        if (store.storeFirst(graph, task.task(), bytes, check, (in, size) -> size)
-                .isPresent()) {
-            awaitSupervisor(task);
-            if (!task.isOnlyAttemptAfterLoss()) {
-                return false;
-            }
-            store.store(graph, task.task(), bytes, check);
-        }
-        return true;
     }
 
     /**

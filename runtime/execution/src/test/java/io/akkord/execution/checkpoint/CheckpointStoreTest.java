@@ -267,6 +267,28 @@ class CheckpointStoreTest {
     }
 
     @Test
+    void onlyACurrentAttemptReplacesTheResultOfAnotherBranch() {
+        assertThat(storeInBranch(5, 10, () -> {})).isEmpty();
+        assertThat(storeInBranch(6, 20, () -> {})).isEmpty();
+        assertThat(storeInBranch(6, 30, () -> {})).contains(bytes(20));
+        assertThatThrownBy(() -> storeInBranch(5, 40, () -> {
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(store.read(GRAPH, 1)).contains(bytes(20));
+    }
+
+    private Optional<byte[]> storeInBranch(long branch, int size, Runnable requireCurrent) {
+        return store.storeFirst(
+                GRAPH,
+                1,
+                ResultBytes.of(bytes(size)),
+                () -> {},
+                ResultReader::bytes,
+                new CheckpointStore.Branch(branch, requireCurrent));
+    }
+
+    @Test
     void ofSeveralAttemptsTheFirstResultStaysUnlessItIsDamaged() throws IOException {
         assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(10)), () -> {}, ResultReader::bytes))
                 .isEmpty();

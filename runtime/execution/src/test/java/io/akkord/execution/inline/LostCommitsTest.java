@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -258,22 +259,32 @@ class LostCommitsTest {
     }
 
     @Test
-    void aResultThatAnUnreachableWorkerStoresLateIsNotTakenForThatOfANewEffect() {
+    void aResultThatAnUnreachableWorkerStoresLateIsNotTakenByAnyAttemptOfANewEffect() {
         Failover failover = new Failover(1, 0, 0);
         try (InlineSession session = new InlineSession(failover.cluster)) {
             failover.keep(0);
             byte[] stale = new ValueCodec(AllowList.everything(), failover.cluster.loader).encode("stale");
+            AtomicBoolean hasCrashed = new AtomicBoolean();
             failover.cluster.listen(new ClusterListener() {
                 @Override
                 public void begins(Attempt attempt) {
                     failover.cluster
                             .network
                             .store()
-                            .store(new GraphId("late"), attempt.row().task(), stale);
+                            .store(
+                                    new GraphId(attempt.row().graphId()),
+                                    attempt.row().task(),
+                                    stale);
+                    if (attempt.row().graphId().equals("retried") && !hasCrashed.getAndSet(true)) {
+                        failover.cluster.crashWorker(attempt.worker().name());
+                    }
                 }
             });
 
             assertThat(session.compute("late", checkedPayment("rent"))).isTrue();
+            assertThat(session.compute("retried", checkedPayment("rent")))
+                    .as("the second attempt")
+                    .isTrue();
         }
     }
 }

@@ -29,10 +29,6 @@ public final class TaskRow {
     public static final int NONE = -1;
 
     public final WorkerGraph graph;
-
-    /** The link to the supervisor on which it was dispatched. */
-    int link;
-
     public final int task;
     public final int attempt;
     public final int operation;
@@ -158,14 +154,6 @@ public final class TaskRow {
     /** Returns the token of any task of the same graph. */
     public EffectToken tokenOf(int number) {
         return graph.marks.token(graph.id, graph.life, number);
-    }
-
-    /**
-     * Whether a result that is already stored under this task's number must be the work of a lost commit, provided that the supervisor
-     * still answers. No other attempt has run if this is the first one, and its link has never been given up.
-     */
-    public boolean isOnlyAttemptAfterLoss() {
-        return !graph.marks.isEmpty() && attempt == 1 && link == graph.links;
     }
 
     public int attempt() {

@@ -71,9 +71,6 @@ public final class WorkerGraph {
     /** Running bodies read it without the worker's lock. */
     public volatile TokenMarks marks = TokenMarks.NONE;
 
-    /** Counts the links that supervisors have opened. */
-    public int links;
-
     /** The {@link ClusterVersion} that the supervisor has named on its present link. */
     public int version = ClusterVersion.OLDEST;
 
@@ -201,7 +198,6 @@ public final class WorkerGraph {
         list(local);
         local.row = row;
         row.local = local;
-        row.link = links;
         rows++;
     }
 
