@@ -34,7 +34,7 @@ final class GraphErasure {
     private final IndexEntry entry;
     private final List<ActorRef<CatalogueCommand>> waiting = new ArrayList<>();
     private boolean begun;
-    private boolean isReinstated;
+    private long reinstatedLife;
     private boolean leavesNoEvent;
     private long epoch;
 
@@ -97,8 +97,10 @@ final class GraphErasure {
 
     /** Before tasks are dispatched: an incarnation that was deleted may be back, after an import or a restore. */
     void undoRetirement(GraphView state) {
-        if (!isReinstated && state.isSubmitted() && !state.isEnded()) {
-            isReinstated = true;
+        // After lost commits, any further run may repeat one that a directory or bucket still marks as retired.
+        boolean mayBeRetired = reinstatedLife == 0 || !state.timeline().isFirst();
+        if (mayBeRetired && state.life() != reinstatedLife && state.isSubmitted() && !state.isEnded()) {
+            reinstatedLife = state.life();
             long life = state.life();
             if (life != 0) {
                 chores.tidy(id, () -> chores.store().reinstate(id, life));
