@@ -140,6 +140,9 @@ final class Chaos {
                 if (!callers.finish(orders.settleSeconds())) {
                     verdict.hung("a call of an entity or a lock");
                 }
+                if (orders.setup().partial()) {
+                    log.say("the slowest calls of entities took " + history.slowestByMinute());
+                }
                 log.say("judging");
                 history.violations().forEach(verdict::wrong);
                 verdict.workflows(workflows.judge());
@@ -227,7 +230,7 @@ final class Chaos {
         Faults faults = faults(stage);
         while (orders.seconds().isPresent() ? log.seconds() < orders.seconds().getAsInt() : !faults.areOver()) {
             faults.look();
-            stage.graphs().keep(GRAPHS_AT_A_TIME);
+            stage.graphs().keep(orders.setup().partial() ? 1 : GRAPHS_AT_A_TIME);
             workflows.keep();
             tend(stage);
             TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);

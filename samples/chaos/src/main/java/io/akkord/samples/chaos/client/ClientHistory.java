@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Records what clients were told, and checks that one cluster could have said it all. This class is thread-safe. */
@@ -15,7 +16,12 @@ public final class ClientHistory {
     private static final double SAME_CLUSTER_SECONDS = 10;
 
     /** An increment of a counter, or the time inside a lock with its fencing token. Times are in seconds. */
-    record Call(String object, double began, double ended, long value) {}
+    record Call(String object, double began, double ended, long value) {
+
+        double seconds() {
+            return ended - began;
+        }
+    }
 
     /** A coordinator served a request, and named these coordinators as its members before or after it. */
     record Service(String coordinator, double began, double ended, Set<String> members) {}
@@ -47,10 +53,17 @@ public final class ClientHistory {
 
     /** Returns the longest time that a client of all coordinators has waited for an entity. */
     public synchronized double slowestSeconds() {
-        return increments.stream()
-                .mapToDouble(call -> call.ended() - call.began())
-                .max()
-                .orElse(0);
+        return increments.stream().mapToDouble(Call::seconds).max().orElse(0);
+    }
+
+    /** Describes the slowest call that began in each minute, to be compared with the faults. */
+    public synchronized List<String> slowestByMinute() {
+        Map<Integer, Call> slowest = new TreeMap<>();
+        increments.forEach(call -> slowest.merge(
+                (int) call.began() / 60, call, (one, other) -> one.seconds() > other.seconds() ? one : other));
+        return slowest.values().stream()
+                .map(call -> Math.round(call.seconds()) + " s at " + Math.round(call.began()) + " s")
+                .toList();
     }
 
     public synchronized List<String> violations() {

@@ -1,7 +1,7 @@
 package io.akkord.samples.chaos.stage;
 
 import io.akkord.cluster.postgres.PostgresServer;
-import io.akkord.core.catalogue.CatalogueEvent.CatalogueStarted;
+import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -100,15 +100,13 @@ public record Stage(
         if (database.isHeld()) {
             return Optional.empty();
         }
-        String[] last = {""};
+        CatalogueState catalogue = new CatalogueState();
         try (GraphJournal journal = GraphJournal.open(database.server().access())) {
-            journal.forEach("catalogue", CatalogueEventSchema.INSTANCE, stored -> {
-                last[0] = stored.event() instanceof CatalogueStarted started ? started.node() : last[0];
-            });
+            journal.forEach("catalogue", CatalogueEventSchema.INSTANCE, stored -> catalogue.apply(stored.event()));
         } catch (JournalUnavailableException e) {
             // As above.
         }
-        return at(last[0]);
+        return at(catalogue.node());
     }
 
     private Optional<NodeId> supervisor(GraphJournal journal, String graph) {
