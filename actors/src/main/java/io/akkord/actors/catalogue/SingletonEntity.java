@@ -143,7 +143,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
     private void onRecovered(S state) {
         String name = lives.name();
         if (journal.isShared()) {
-            timeline.onEnd(context.getSelf(), new End());
+            timeline.onEnd(name, context.getSelf(), new End());
         }
         damage = journal.replayed(lastSequenceNumber(context));
         if (lives.isDoubtful(journal)) {

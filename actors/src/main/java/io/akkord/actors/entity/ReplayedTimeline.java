@@ -12,6 +12,7 @@ public final class ReplayedTimeline {
 
     private final @Nullable TimelineWatch watch;
     private @Nullable Runnable listener;
+    private String written = "";
     private final long changes;
 
     public ReplayedTimeline(ActorSystem<?> system, NodeSettings.Storage storage) {
@@ -32,9 +33,11 @@ public final class ReplayedTimeline {
         return watch != null && watch.changes() != changes;
     }
 
-    /** Until {@link #close}, the actor gets the message when the timeline ends, or at once if it has ended. */
-    public <M> void onEnd(ActorRef<M> actor, M message) {
+    /** Until {@link #close}, the actor gets the message when the timeline ends, or at once if it has ended. Its history then takes no further write. */
+    public <M> void onEnd(String history, ActorRef<M> actor, M message) {
         if (watch != null) {
+            written = history;
+            watch.bind(history, changes);
             listener = () -> actor.tell(message);
             watch.subscribe(listener);
             if (isOver()) {
@@ -46,6 +49,7 @@ public final class ReplayedTimeline {
     public void close() {
         if (watch != null && listener != null) {
             watch.unsubscribe(listener);
+            watch.unbind(written, changes);
         }
     }
 }

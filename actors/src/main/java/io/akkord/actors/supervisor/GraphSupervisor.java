@@ -382,7 +382,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         backlog.end();
         meter.replayed();
         if (journal.isShared()) {
-            timeline.onEnd(context.getSelf(), new Reload());
+            timeline.onEnd(persistenceId().id(), context.getSelf(), new Reload());
         }
         journal.identifyBy(() -> state.view().life());
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));

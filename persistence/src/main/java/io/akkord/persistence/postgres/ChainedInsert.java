@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -43,8 +44,8 @@ final class ChainedInsert {
      * @param writes at most one for each id
      * @return the ids whose records were appended
      */
-    Set<String> together(Connection connection, List<ChainedWrite> writes) throws SQLException {
-        Rows rows = new Rows();
+    Set<String> together(Connection connection, List<ChainedWrite> writes, OptionalLong timeline) throws SQLException {
+        Rows rows = new Rows(timeline);
         writes.forEach(write -> rows.add(write, write.writer()));
         return rows.begins || rows.changesState
                 ? appendWithIndex(connection, rows)
@@ -52,12 +53,12 @@ final class ChainedInsert {
     }
 
     /** Appends one write, whoever wrote the record that it follows, and returns whether it was accepted. */
-    boolean alone(Connection connection, ChainedWrite write) throws SQLException {
+    boolean alone(Connection connection, ChainedWrite write, OptionalLong timeline) throws SQLException {
         Optional<String> follows = write.beginsHistory() ? Optional.of("") : writerBefore(connection, write);
         if (follows.isEmpty()) {
             return false;
         }
-        Rows rows = new Rows();
+        Rows rows = new Rows(timeline);
         rows.add(write, follows.get());
         return !appendWithIndex(connection, rows).isEmpty();
     }
@@ -104,9 +105,14 @@ final class ChainedInsert {
     private static final class Rows {
         private final List<Object[]> rows = new ArrayList<>();
         private final List<byte[]> payloads = new ArrayList<>();
+        private final OptionalLong timeline;
         private boolean begins;
         private boolean continues;
         private boolean changesState;
+
+        Rows(OptionalLong timeline) {
+            this.timeline = timeline;
+        }
 
         void add(ChainedWrite write, String follows) {
             Optional<IndexedState> state = write.state();
@@ -128,7 +134,7 @@ final class ChainedInsert {
         }
 
         InsertShape shape(InsertShape.Index index) {
-            return new InsertShape(rows.size() > 1, begins, continues, index);
+            return new InsertShape(rows.size() > 1, begins, continues, index, timeline);
         }
 
         void bind(PreparedStatement statement) throws SQLException {

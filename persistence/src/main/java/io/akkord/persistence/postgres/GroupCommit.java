@@ -1,11 +1,14 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.timeline.TimelineWatch;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,10 +34,12 @@ final class GroupCommit {
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.allOf();
 
-    private record Pending(ChainedWrite write, CompletableFuture<Void> committed) {}
+    /** A write is valid only while the timeline has had this number of changes. */
+    private record Pending(ChainedWrite write, long changes, CompletableFuture<Void> committed) {}
 
     private final JournalPool pool;
     private final ChainedInsert insert;
+    private final TimelineWatch timeline;
     private final int maxWriters;
 
     /** The latest unfinished write of each history. */
@@ -43,15 +48,16 @@ final class GroupCommit {
     private final Queue<Pending> waiting = new ArrayDeque<>();
     private int writers;
 
-    GroupCommit(JournalPool pool, ChainedInsert insert) {
+    GroupCommit(JournalPool pool, ChainedInsert insert, TimelineWatch timeline) {
         this.pool = pool;
         this.insert = insert;
+        this.timeline = timeline;
         this.maxWriters = Math.max(2, pool.size() / 2);
     }
 
     /** See {@link PostgresDatabase#append}. */
     CompletionStage<Void> append(ChainedWrite write) {
-        Pending pending = new Pending(write, new CompletableFuture<>());
+        Pending pending = new Pending(write, timeline.changesKnownTo(write.persistenceId()), new CompletableFuture<>());
         CompletionStage<Void> earlier = inProgress.put(write.persistenceId(), pending.committed());
         if (earlier == null) {
             enqueue(pending);
@@ -92,8 +98,10 @@ final class GroupCommit {
     private void writeBatch() {
         List<Pending> batch = takeBatch();
         try {
+            OptionalLong fence = timeline.fence();
+            batch.removeIf(this::failIfOutdated);
             if (!batch.isEmpty()) {
-                write(batch);
+                write(batch, fence);
             }
         } catch (Throwable e) {
             batch.forEach(pending -> finish(pending, e));
@@ -117,37 +125,70 @@ final class GroupCommit {
     }
 
     /** A statement that the server refused has written nothing. After an outage that is unknown, so nothing is repeated. */
-    private void write(List<Pending> batch) throws SQLException {
+    private void write(List<Pending> batch, OptionalLong fence) throws SQLException {
         List<ChainedWrite> writes = new ArrayList<>(batch.size());
         batch.forEach(pending -> writes.add(pending.write()));
         Set<String> appended;
         try {
-            appended = pool.call(connection -> insert.together(connection, writes));
+            appended = pool.call(connection -> insert.together(connection, writes, fence));
         } catch (SQLException e) {
             if (PostgresProblems.isOutage(e)) {
                 throw e;
             }
-            batch.forEach(this::writeAlone);
+            batch.forEach(pending -> writeAlone(pending, fence));
             return;
         }
         for (Pending pending : batch) {
             if (appended.contains(pending.write().persistenceId())) {
                 finish(pending, null);
             } else if (pending.write().beginsHistory()) {
-                finish(pending, refusal(pending.write()));
+                refuse(pending, fence);
             } else {
-                writeAlone(pending);
+                writeAlone(pending, fence);
             }
         }
     }
 
-    private void writeAlone(Pending pending) {
+    private void writeAlone(Pending pending, OptionalLong fence) {
         ChainedWrite write = pending.write();
-        pool.submit(connection -> insert.alone(connection, write)).whenComplete((accepted, error) -> {
+        pool.submit(connection -> insert.alone(connection, write, fence)).whenComplete((accepted, error) -> {
             boolean isRefused =
                     error == null ? !accepted : write.beginsHistory() && PostgresProblems.isDuplicate(error);
-            finish(pending, isRefused ? refusal(write) : error);
+            if (isRefused) {
+                refuse(pending, fence);
+            } else {
+                finish(pending, error);
+            }
         });
+    }
+
+    /** A refusal says something about the history only if the timeline still lasts. */
+    private void refuse(Pending pending, OptionalLong fence) {
+        if (fence.isEmpty()) {
+            finish(pending, refusal(pending.write()));
+            return;
+        }
+        pool.submit(connection -> {
+                    timeline.refresh(connection);
+                    return true;
+                })
+                .whenComplete((done, error) -> {
+                    if (!failIfOutdated(pending)) {
+                        finish(pending, error == null ? refusal(pending.write()) : error);
+                    }
+                });
+    }
+
+    /** A write that passes this check belongs to the timeline of a fence that was read before it. */
+    private boolean failIfOutdated(Pending pending) {
+        boolean isOutdated = pending.changes() != timeline.changes();
+        if (isOutdated) {
+            finish(
+                    pending,
+                    new SQLTransientConnectionException("the database was restarted, restored or replaced, so "
+                            + pending.write().persistenceId() + " is read again before it is written"));
+        }
+        return isOutdated;
     }
 
     private static RuntimeException refusal(ChainedWrite write) {

@@ -1,7 +1,9 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -15,8 +17,9 @@ import java.util.stream.Collectors;
  * @param isBatch whether each column is an array with an element for each write
  * @param begins whether any write begins its history
  * @param continues whether any write follows a stored record
+ * @param timeline the only timeline in which the statement appends anything
  */
-record InsertShape(boolean isBatch, boolean begins, boolean continues, Index index) {
+record InsertShape(boolean isBatch, boolean begins, boolean continues, Index index, OptionalLong timeline) {
 
     /** What the statement does about the index of graphs. */
     enum Index {
@@ -65,10 +68,13 @@ record InsertShape(boolean isBatch, boolean begins, boolean continues, Index ind
                 .map(type -> isBatch ? "(SELECT ?::" + type + "[])" : "?::" + type)
                 .collect(Collectors.joining(", ", isBatch ? "unnest(" : "(SELECT ", ")"));
         String hasNoIndex = index == Index.ABSENT ? " AND NOT " + IndexTables.ARE_USABLE.formatted(schema) : "";
+        String isInTimeline = timeline.isPresent()
+                ? " AND " + new TimelineTable(schema).expression() + " = " + timeline.getAsLong()
+                : "";
         return APPEND.formatted(
                 schema,
                 writes,
-                condition(schema) + hasNoIndex,
+                condition(schema) + hasNoIndex + isInTimeline,
                 JournalRecordSerializer.IDENTIFIER,
                 JournalRecordSerializer.EVENT,
                 index == Index.WRITTEN ? STATES.formatted(schema) : "");

@@ -56,9 +56,9 @@ public final class PostgresDatabase implements Extension {
         pool.fenceBy(LeaseFence.of(system));
         this.tables = new IndexTables(config.getString(config.hasPath(LEGACY_SCHEMA) ? LEGACY_SCHEMA : SCHEMA));
         this.events = new EventTable(pool, tables, SerializationExtension.get(system));
-        this.commits = new GroupCommit(pool, new ChainedInsert(tables));
-        this.entries = new RestingEntries(pool, tables);
         this.timeline = new TimelineWatch(tables.schema());
+        this.commits = new GroupCommit(pool, new ChainedInsert(tables), timeline);
+        this.entries = new RestingEntries(pool, tables);
         try {
             system.registerOnTermination((Runnable) pool::close);
         } catch (RejectedExecutionException terminated) {
@@ -110,7 +110,8 @@ public final class PostgresDatabase implements Extension {
      *
      * <p>The cause of a failure is a {@link HistoryChangedException} if the write begins a history of which any row
      * exists, or whose name has a record. It is a {@link LostEndException} if the record that the write follows is missing
-     * or is another one. After an outage it is unknown whether the write was committed.
+     * or is another one. After an outage it is unknown whether the write was committed. The end of the writer's
+     * timeline counts as an outage.
      */
     public CompletionStage<Void> append(ChainedWrite write) {
         forgetExpectation(write.persistenceId());

@@ -15,6 +15,9 @@ public final class PostgresProblems {
     /** A write in a transaction that only reads, as all are on a standby. */
     private static final String READ_ONLY = "25006";
 
+    /** A standby refuses to plan a statement that reads the unlogged timeline, before it notices the write. */
+    private static final String UNSUPPORTED = "0A000";
+
     private static final String DUPLICATE = "23505";
 
     static final String NO_RIGHT = "42501";
@@ -116,6 +119,7 @@ public final class PostgresProblems {
 
     /** Whether the server refused to write at all: it is a standby, or an administrator has closed it. */
     static boolean isReadOnly(Exception error) {
-        return error instanceof SQLException sql && READ_ONLY.equals(sql.getSQLState());
+        return error instanceof SQLException sql
+                && (READ_ONLY.equals(sql.getSQLState()) || UNSUPPORTED.equals(sql.getSQLState()));
     }
 }

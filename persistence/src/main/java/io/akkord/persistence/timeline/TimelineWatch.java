@@ -3,6 +3,8 @@ package io.akkord.persistence.timeline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +19,7 @@ public final class TimelineWatch {
 
     private final TimelineTable table;
     private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> writers = new ConcurrentHashMap<>();
     private volatile boolean hasTable;
     private volatile long current;
     private final AtomicLong changes = new AtomicLong();
@@ -34,6 +37,25 @@ public final class TimelineWatch {
     /** Counts the changes since the first timeline that this process has seen. */
     public long changes() {
         return changes.get();
+    }
+
+    /** Returns the id that a write must find in the database. It is empty as long as the schema has no table for it. */
+    public OptionalLong fence() {
+        return hasTable ? OptionalLong.of(current) : OptionalLong.empty();
+    }
+
+    /** Notes that the writer of a history has read it after this number of {@link #changes}. */
+    public void bind(String history, long changesAtReplay) {
+        writers.put(history, changesAtReplay);
+    }
+
+    public void unbind(String history, long changesAtReplay) {
+        writers.remove(history, changesAtReplay);
+    }
+
+    /** Returns the number of {@link #changes} that the writer of a history knows of. */
+    public long changesKnownTo(String history) {
+        return writers.getOrDefault(history, changes());
     }
 
     /** The listener runs after each change, on any thread, and must not block. */
@@ -58,7 +80,7 @@ public final class TimelineWatch {
     }
 
     /** It reads again under the lock, so that a late answer cannot bring an earlier timeline back. */
-    private synchronized void refresh(Connection connection) throws SQLException {
+    public synchronized void refresh(Connection connection) throws SQLException {
         long present = table.read(connection);
         boolean hasChanged = hasTable && present != current;
         // Whoever sees the new id must also see that the former timeline is over.

@@ -21,6 +21,7 @@ import io.akkord.persistence.postgres.LostEndException;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.postgres.PostgresIndex;
+import io.akkord.persistence.postgres.PostgresProblems;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
@@ -31,6 +32,7 @@ import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
+import io.akkord.persistence.timeline.TimelineTable;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -117,6 +119,39 @@ class PostgresDatabaseTest {
     @AfterEach
     void stop() {
         system.terminate();
+    }
+
+    @Test
+    void aWriteInAnotherTimelineFailsAsAnOutageAndAppendsNothing() throws SQLException {
+        Life intact = begin("graph|intact");
+        intact.write(SUBMITTED).join();
+        Life replayed = intact.next();
+        for (Life life : List.of(intact, intact.next(), begin("graph|new"))) {
+            long end = Results.await(database.storedEnd(life.id()));
+            endTimeline();
+            assertThatThrownBy(life.write(1)::join).matches(PostgresProblems::isOutage);
+            assertThat(Results.await(database.storedEnd(life.id()))).isEqualTo(end);
+        }
+        replayed.write(1).join();
+    }
+
+    @Test
+    void aWriterOfAnEarlierTimelineStaysFencedAfterItsProcessHasSeenTheNewOne() throws SQLException {
+        Life late = begin("graph|late");
+        Results.await(database.storedEnd(late.id()));
+        database.timeline().bind(late.id(), database.timeline().changes());
+        late.write(SUBMITTED).join();
+        endTimeline();
+        Results.await(database.storedEnd(late.id()));
+
+        assertThatThrownBy(late.write(1)::join).matches(PostgresProblems::isOutage);
+        begin("graph|other").write(SUBMITTED).join();
+    }
+
+    private void endTimeline() throws SQLException {
+        try (Connection connection = journal.connect("a test")) {
+            new TimelineTable(journal.schema()).end(connection);
+        }
     }
 
     @Test
