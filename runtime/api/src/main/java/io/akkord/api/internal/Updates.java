@@ -1,21 +1,52 @@
 package io.akkord.api.internal;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
 import io.akkord.api.Update;
 import java.lang.invoke.MethodType;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** An {@link Update} travels as a signal. Its answer is an exposed value that clients wait for like a result. */
 public final class Updates {
 
     private static final String ANSWER = "~update/";
+    private static final String QUESTION = "~update-of/";
     private static final int MOST_ID_CHARACTERS = 150;
 
     private Updates() {}
+
+    /** What a client waits for. With the update's name, any run of the graph can tell whether the update was received. */
+    public record Question(String name, String id) {
+
+        /** The name has no slash in this text. */
+        public String text() {
+            return QUESTION + name.replace("%", "%25").replace("/", "%2F") + "/" + id;
+        }
+
+        public String key() {
+            return keyOf(id);
+        }
+    }
+
+    /** The result is empty unless the text is that of a valid question. */
+    public static Optional<Question> questionOf(String text) {
+        int slash = text.startsWith(QUESTION) ? text.indexOf('/', QUESTION.length()) : -1;
+        if (slash < 0 || !UnicodeText.isWellFormed(text)) {
+            return Optional.empty();
+        }
+        String name =
+                text.substring(QUESTION.length(), slash).replace("%2F", "/").replace("%25", "%");
+        try {
+            return Optional.of(new Question(Awaited.Signal.requireName(name), text.substring(slash + 1)));
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
 
     /** The type under which a wait takes the updates whose requests have this type. */
     public static String typeOf(String requestType) {
@@ -41,7 +72,9 @@ public final class Updates {
             throw new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal());
         }
         session.signal(graph, name, update, keyOf(id));
-        return session.attach(graph).result(keyOf(id)).thenApply(reply -> open((List<?>) reply, name, type));
+        return session.attach(graph)
+                .result(new Question(name, id).text())
+                .thenApply(reply -> open((List<?>) reply, name, type));
     }
 
     @SuppressWarnings("unchecked") // checked, a primitive type by its wrapper

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -391,15 +390,5 @@ public final class WaitTable {
                 : new Value(given, types, NO_RUN, arrivals);
         arrivals = Math.max(arrivals, value.arrival() + 1);
         return value;
-    }
-
-    /** Whether a signal with this idempotency key was received under any name that this run knows. */
-    public boolean hasReceivedKey(String key) {
-        Predicate<String> isReceived = name -> hasReceived(OutsideValues.signalId(name, key));
-        return signals.keySet().stream().anyMatch(isReceived)
-                || IntStream.iterate(graph.taskCount() - 1, task -> task >= 0, task -> task - 1)
-                        .filter(this::awaitsSignal)
-                        .mapToObj(task -> ((Awaited.Signal) awaited(task)).name())
-                        .anyMatch(isReceived);
     }
 }

@@ -120,18 +120,17 @@ public final class CheckpointStore {
     /**
      * As {@link #store(GraphId, int, ResultBytes, Runnable)}, for an attempt that may be outdated without knowing it.
      *
-     * @param beforeOverwrite runs if a different result is stored already; if it throws, that result stays
+     * @param branch its check runs if a different result is stored already; if it throws, that result stays
      */
-    public void storeOrOverwrite(
-            GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, Runnable beforeOverwrite) {
+    public void storeOrOverwrite(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, Branch branch) {
         ResultFiles.Draft draft =
-                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible);
+                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded, branch.id()), encoded, beforeVisible);
         boolean createsIfAbsent = !isBucket() || encoded.size() <= MOST_CONDITIONAL_BYTES;
         if (createsIfAbsent && write(graph, draft, false)) {
             return;
         }
         if (digest(graph, task).filter(stored -> stored != encoded.digest()).isPresent()) {
-            beforeOverwrite.run();
+            branch.requireCurrent().run();
         }
         write(graph, draft, true);
     }

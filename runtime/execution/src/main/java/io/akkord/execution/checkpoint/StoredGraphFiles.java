@@ -42,6 +42,17 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
     }
 
     @Override
+    public void isLostWork(int number, int digest, long branch, Consumer<StoreAnswer<Boolean>> answer) {
+        Supplier<Boolean> check = () -> values.store()
+                .folderOf(values.graph())
+                .header(number)
+                .filter(header -> header.digest() != digest)
+                .filter(header -> branch == 0 || header.format() != CheckpointHeader.formatOf(branch))
+                .isPresent();
+        answerOf(CompletableFuture.supplyAsync(check, blocking)).thenAccept(answer);
+    }
+
+    @Override
     public void release(int number) {
         CompletionStage<Void> unused = ordered.apply(() -> values.release(number));
     }

@@ -129,6 +129,7 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         }
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
+        CheckpointStore.Branch branch = new CheckpointStore.Branch(task.graph.branch, () -> awaitSupervisor(task));
         return store.asIncarnation(graph, task.graph.life, task.task(), bytes, isCurrent -> {
                     Runnable check = () -> {
                         isCurrent.run();
@@ -141,9 +142,9 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                                 bytes,
                                 check,
                                 (in, size) -> Encoded.stored(in, size, codec),
-                                new CheckpointStore.Branch(task.graph.branch, () -> awaitSupervisor(task)));
+                                branch);
                     }
-                    store.storeOrOverwrite(graph, task.task(), bytes, check, () -> awaitSupervisor(task));
+                    store.storeOrOverwrite(graph, task.task(), bytes, check, branch);
                     return Optional.<Encoded>empty();
                 })
                 .orElse(result);

@@ -16,6 +16,8 @@ import io.akkord.api.Update;
 import io.akkord.api.internal.Updates;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.checkpoint.CheckpointStore;
+import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.execution.loop.EventLoop;
 import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayList;
@@ -234,12 +236,73 @@ class LostCommitsTest {
             Results.await(session.update("desk", "order", "a", Integer.class, "lost"));
             failover.keep(kept);
 
-            assertThatThrownBy(() -> Results.await(desk.result(Updates.keyOf("lost"))))
+            assertThatThrownBy(() -> Results.await(desk.result(new Updates.Question("order", "lost").text())))
                     .hasMessageContaining("database failover");
             assertThat(Results.await(session.update("desk", "order", "bb", Integer.class)))
                     .isEqualTo(2000);
             assertThat(EFFECTS).hasSize(2);
         }
+    }
+
+    static String takeAndPassOn(String name) {
+        Update<String> update = Session.current().compute(Update.awaiting(name, String.class));
+        return Session.current().continueAsNew(Task.call(LostCommitsTest::answerLater, update));
+    }
+
+    static String answerLater(Update<String> update) {
+        update.answer(Session.current().compute(payment(update.request())).length());
+        return update.request();
+    }
+
+    @Test
+    void anUpdateThatOneRunTakesAndTheNextOneAnswersIsNotLost() {
+        Failover failover = new Failover(1, 0, 0);
+        try (InlineSession session = new InlineSession(failover.cluster)) {
+            failover.keep(0);
+            String name = "orders/%2F".repeat(20);
+            session.submit("desk", Task.call(LostCommitsTest::takeAndPassOn, name));
+            assertThat(Results.await(session.update("desk", name, "a", Integer.class, "x/y")))
+                    .isEqualTo(1000);
+        }
+    }
+
+    @Test
+    void aClientDoesNotGetAStoredResultThatLostWorkHasReplacedAfterTheEnd() {
+        Failover failover = new Failover(1, 0, 0);
+        try (InlineSession session = new InlineSession(failover.cluster)) {
+            Task<String> text = Task.call(String::repeat, "a", LARGE);
+            session.compute("text", text);
+            overwrite(failover, "lost", 0);
+            failover.keep(failover.commits.size());
+            assertThatThrownBy(() -> session.compute("text", text)).hasMessageContaining("database failover");
+        }
+    }
+
+    @Test
+    void aPureResultMayHaveOtherBytesOnlyIfTheyAreFromTheSameBranch() {
+        Failover failover = new Failover(1, 0, 0);
+        try (InlineSession session = new InlineSession(failover.cluster)) {
+            failover.keep(0);
+            Task<String> text = Task.call(String::repeat, "a", LARGE);
+            session.compute("text", text);
+            long branch = failover.cluster
+                    .journal
+                    .replay(new GraphId("text"))
+                    .view()
+                    .timeline()
+                    .branch();
+            overwrite(failover, "twin", branch);
+            assertThat(session.compute("text", text)).isEqualTo("twin");
+            overwrite(failover, "lost", branch + 1);
+            assertThatThrownBy(() -> session.compute("text", text)).hasMessageContaining("database failover");
+        }
+    }
+
+    private static void overwrite(Failover failover, String value, long branch) {
+        byte[] bytes = new ValueCodec(AllowList.everything(), failover.cluster.loader).encode(value);
+        CheckpointStore store = failover.cluster.network.store();
+        store.storeOrOverwrite(
+                new GraphId("text"), 0, ResultBytes.of(bytes), () -> {}, new CheckpointStore.Branch(branch, () -> {}));
     }
 
     @Test

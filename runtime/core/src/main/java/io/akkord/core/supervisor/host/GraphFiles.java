@@ -48,6 +48,12 @@ public interface GraphFiles {
                 answer);
     }
 
+    /**
+     * Finds out whether the work of lost commits may have replaced a recorded result. Other bytes from the same branch are those of another
+     * attempt of the same pure task. That is not known for the branch 0, which several runs share.
+     */
+    void isLostWork(int number, int digest, long branch, Consumer<StoreAnswer<Boolean>> answer);
+
     /** Whether a stored result has another digest. This blocks, so only the predicate of a {@link Clearing} may ask. */
     default boolean isReplaced(int number, int digest) {
         return false;

@@ -4,6 +4,7 @@ import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.Updates;
 import io.akkord.core.await.KeptAnswer;
+import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.protocol.ClientReply;
@@ -17,6 +18,8 @@ import io.akkord.core.supervisor.status.TaskResult;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Answers clients who want results. */
 public final class ResultReplies {
@@ -38,10 +41,15 @@ public final class ResultReplies {
 
     /** Answers now if the task has ended; false if the client must wait. */
     boolean answer(String key, Recipient<ClientReply> client) {
-        if (Updates.isAnswer(key)) {
-            return answerUpdate(key, client) || refuseIfLost(key, client);
+        Updates.Question update = Updates.questionOf(key).orElse(null);
+        if (update != null) {
+            return answerUpdate(update.key(), client)
+                    || refuseIfLost(
+                            update.key(),
+                            () -> Optional.of(OutsideValues.signalId(update.name(), update.key())),
+                            client);
         }
-        if (EntityGraph.isAnswer(key) && refuseIfLost(key, client)) {
+        if (EntityGraph.isAnswer(key) && refuseIfLost(key, () -> KeptAnswer.callOf(key), client)) {
             return true;
         }
         TaskResult result = scheduler.results().find(key);
@@ -51,19 +59,52 @@ public final class ResultReplies {
         if (result instanceof TaskResult.InJournal journal) {
             given.set(journal.task(), scheduler.results().isOutput(journal.task()));
             read(key, journal.task(), journal.eventNumber(), client);
+        } else if (result instanceof TaskResult.InCheckpoint stored && mayHaveLostCommits()) {
+            check(key, stored, client);
         } else {
             graph.host().reply(client, reply(scheduler.results().shown(key), result));
         }
         return true;
     }
 
+    private boolean mayHaveLostCommits() {
+        return graph.host().timeline().id() != 0;
+    }
+
+    /** A directory or bucket does not go back in time with the journal. */
+    private void check(String key, TaskResult.InCheckpoint stored, Recipient<ClientReply> client) {
+        SupervisorHost host = graph.host();
+        int digest = scheduler.results().digest(stored.task());
+        long branch = graph.state().timeline().branch();
+        Consumer<StoreAnswer<Boolean>> then =
+                answer -> host.timers().execute(() -> onChecked(key, stored, answer, client));
+        host.files().isLostWork(stored.task(), digest, branch, then);
+    }
+
+    /** While the store is unavailable, the client gets no answer and asks again. */
+    private void onChecked(String key, TaskResult stored, StoreAnswer<Boolean> answer, Recipient<ClientReply> client) {
+        SupervisorHost host = graph.host();
+        if (!graph.isCurrent()) {
+            host.self().tell(new GraphCommand.GetResult(key, client));
+        } else if (answer instanceof StoreAnswer.Done<Boolean> isLostWork) {
+            String shown = scheduler.results().shown(key);
+            host.reply(client, isLostWork.value() ? replaced(shown) : reply(shown, stored));
+        } else {
+            graph.warn("graph " + id + ": a stored result could not be checked: " + answer.reason());
+        }
+    }
+
+    private ClientReply replaced(String key) {
+        return new ClientReply.Damaged("the stored result of " + key + " is not the one that graph " + id
+                + " has recorded, and may be the work of commits that were lost in a database failover;"
+                + " restore its file from a backup, or compute it again under another name");
+    }
+
     /** A client asks for an answer only after its request was acknowledged, so it would wait forever for one that was lost. */
-    private boolean refuseIfLost(String key, Recipient<ClientReply> client) {
+    private boolean refuseIfLost(String key, Supplier<Optional<Long>> signal, Recipient<ClientReply> client) {
         WaitTable waits = graph.state().waits();
-        boolean isLost = graph.host().timeline().id() != 0
-                && !(Updates.isAnswer(key)
-                        ? waits.hasReceivedKey(key)
-                        : KeptAnswer.callOf(key).map(waits::hasReceived).orElse(true));
+        boolean isLost =
+                mayHaveLostCommits() && !signal.get().map(waits::hasReceived).orElse(true);
         if (isLost) {
             graph.host()
                     .reply(

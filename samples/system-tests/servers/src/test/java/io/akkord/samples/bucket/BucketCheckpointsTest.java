@@ -135,15 +135,16 @@ class BucketCheckpointsTest {
         Runnable refusal = () -> {
             throw new CancellationException();
         };
-        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, refusal);
-        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, refusal);
+        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, new CheckpointStore.Branch(0, refusal));
+        store.storeOrOverwrite(GRAPH, 1, ResultBytes.of(bytes(size)), () -> {}, new CheckpointStore.Branch(0, refusal));
         ResultBytes other = ResultBytes.of(bytes(size + 1));
 
-        assertThatThrownBy(() -> store.storeOrOverwrite(GRAPH, 1, other, () -> {}, refusal))
+        assertThatThrownBy(
+                        () -> store.storeOrOverwrite(GRAPH, 1, other, () -> {}, new CheckpointStore.Branch(0, refusal)))
                 .isInstanceOf(CancellationException.class);
         assertThat(store.size(GRAPH, 1)).hasValue(size);
 
-        store.storeOrOverwrite(GRAPH, 1, other, () -> {}, () -> {});
+        store.storeOrOverwrite(GRAPH, 1, other, () -> {}, new CheckpointStore.Branch(0, () -> {}));
         assertThat(store.size(GRAPH, 1)).hasValue(size + 1);
     }
 
