@@ -120,4 +120,10 @@ final class SimStorage implements GraphHistory, GraphFiles, HeldEvents {
     public void leave(List<GraphEvent> events) {
         world.held().leave(events);
     }
+
+    /** The simulated journal loses no commits. */
+    @Override
+    public void isLostWork(int number, int digest, long branch, Consumer<StoreAnswer<Boolean>> answer) {
+        answer.accept(new StoreAnswer.Done<>(false));
+    }
 }

@@ -262,4 +262,9 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
 
     @Override
     public void release(int number) {}
+
+    @Override
+    public void isLostWork(int number, int digest, long branch, Consumer<StoreAnswer<Boolean>> answer) {
+        answer.accept(new StoreAnswer.Done<>(false));
+    }
 }
