@@ -2,6 +2,8 @@ package io.akkord.samples.chaos.stage;
 
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.core.catalogue.CatalogueState;
+import io.akkord.core.membership.LeaseRow;
+import io.akkord.persistence.lease.LeaseRows;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -14,6 +16,8 @@ import io.akkord.samples.chaos.ground.Terrain;
 import io.akkord.samples.chaos.trial.Trials;
 import io.akkord.samples.orders.Releases;
 import io.akkord.samples.support.Lives;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -106,7 +110,20 @@ public record Stage(
         } catch (JournalUnavailableException e) {
             // As above.
         }
-        return at(catalogue.node());
+        return at(catalogue.node().isEmpty() ? oldest() : catalogue.node());
+    }
+
+    /** A compacted history does not name its node, and the catalogue runs on the oldest one. */
+    private String oldest() {
+        try (LeaseRows leases = new LeaseRows(database.server().access(), "chaos", Duration.ofSeconds(5))) {
+            return leases.rows().stream()
+                    .filter(LeaseRow::isSeed)
+                    .map(LeaseRow::id)
+                    .findFirst()
+                    .orElse("");
+        } catch (SQLException | JournalUnavailableException unknown) {
+            return "";
+        }
     }
 
     private Optional<NodeId> supervisor(GraphJournal journal, String graph) {
