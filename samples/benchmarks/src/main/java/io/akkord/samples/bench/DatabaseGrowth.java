@@ -9,6 +9,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.persistence.postgres.IndexTables;
+import io.akkord.samples.bench.clients.Submitters;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package io.akkord.samples.bench;
+package io.akkord.samples.bench.clients;
 
 import java.util.Collections;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package io.akkord.samples.bench.sharing;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.samples.bench.Submitters;
+import io.akkord.samples.bench.clients.Submitters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

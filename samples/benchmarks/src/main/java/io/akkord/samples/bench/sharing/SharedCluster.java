@@ -8,7 +8,7 @@ import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.cluster.tls.Tokens;
 import io.akkord.samples.bench.Merge;
-import io.akkord.samples.bench.Submitters;
+import io.akkord.samples.bench.clients.Submitters;
 import io.akkord.samples.support.Place;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.akkord.samples.bench.sharing;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
-import io.akkord.samples.bench.Submitters;
+import io.akkord.samples.bench.clients.Submitters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
