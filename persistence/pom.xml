@@ -144,7 +144,7 @@
                 <exclude>io/akkord/persistence/manage/**</exclude>
                 <exclude>io/akkord/persistence/replay/**</exclude>
                 <exclude>io/akkord/persistence/verify/**</exclude>
-                <exclude>%regex[io/akkord/persistence/postgres/(?!PostgresAccess|PostgresProblems).*]</exclude>
+                <exclude>%regex[io/akkord/persistence/postgres/(?!PostgresAccess|PostgresProblems|IndexTables).*]</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
                 <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
                 <exclude>io/akkord/persistence/chain/Chained*</exclude>

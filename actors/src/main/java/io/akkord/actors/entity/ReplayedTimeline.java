@@ -16,7 +16,9 @@ public final class ReplayedTimeline {
     private final long changes;
 
     public ReplayedTimeline(ActorSystem<?> system, NodeSettings.Storage storage) {
-        this.watch = storage.backend().isShared() ? PostgresDatabase.of(system).timeline() : null;
+        this.watch = storage.backend().isShared() && PostgresDatabase.isJournalOf(system)
+                ? PostgresDatabase.of(system).timeline()
+                : null;
         this.changes = watch == null ? 0 : watch.changes();
     }
 

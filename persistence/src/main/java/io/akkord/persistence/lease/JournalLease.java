@@ -8,6 +8,7 @@ import io.akkord.core.membership.LeaseRow;
 import io.akkord.core.membership.LeaseStep;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.clock.SleeplessClock;
+import io.akkord.persistence.postgres.AddedTables;
 import io.akkord.persistence.postgres.FoundingLock;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
@@ -169,7 +170,8 @@ public final class JournalLease implements AutoCloseable {
     /** Returns whether the schema has lease rows as well. */
     private boolean keepOldLock() throws SQLException {
         isAdvisory = true;
-        boolean hasRows = hasRow || table.isUsable();
+        boolean hasRows = hasRow
+                || new AddedTables(access.schema()).unusable(table.connection()).isEmpty();
         if (!hasJoined) {
             peers.joinOlderRelease();
             if (!hasRows && mayFound()) {

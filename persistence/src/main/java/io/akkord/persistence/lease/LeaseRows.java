@@ -1,7 +1,6 @@
 package io.akkord.persistence.lease;
 
 import io.akkord.core.membership.LeaseRow;
-import io.akkord.persistence.postgres.AddedTables;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.sql.Connection;
@@ -73,11 +72,6 @@ public final class LeaseRows implements AutoCloseable {
     int version() throws SQLException {
         return tables.query(connection(), "SELECT max(version) FROM %s.journal_schema", row -> row.getInt(1))
                 .get(0);
-    }
-
-    /** The schema of an older release lacks the tables if this user may not create them. */
-    boolean isUsable() throws SQLException {
-        return new AddedTables(access.schema()).unusable(connection()).isEmpty();
     }
 
     boolean isPooled() throws SQLException {
@@ -153,7 +147,7 @@ public final class LeaseRows implements AutoCloseable {
         }
     }
 
-    private Connection connection() {
+    Connection connection() {
         if (connection == null) {
             connection = access.connect(application, timeout);
         }

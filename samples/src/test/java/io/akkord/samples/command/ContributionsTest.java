@@ -39,6 +39,7 @@ class ContributionsTest {
                         "drill",
                         "failover",
                         "orders",
+                        "replicas",
                         "upgrade",
                         "svd",
                         "stats");
