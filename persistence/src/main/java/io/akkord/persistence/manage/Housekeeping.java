@@ -16,6 +16,7 @@ import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.leveldb.LevelDbVersion;
+import io.akkord.persistence.outbox.OutboxTable;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
@@ -52,12 +53,17 @@ public final class Housekeeping {
     private final Optional<Path> snapshots;
     private final StoreLocation checkpoints;
 
+    /** The graphs that must still recognize a repeated delivery from the outbox. */
+    private final Supplier<Set<String>> awaitingDelivery;
+
     private Housekeeping(
             Supplier<GraphJournal> open,
             Supplier<HistoryEdit> edits,
             StoredVersion version,
             Optional<Path> snapshots,
-            StoreLocation checkpoints) {
+            StoreLocation checkpoints,
+            Supplier<Set<String>> awaitingDelivery) {
+        this.awaitingDelivery = awaitingDelivery;
         this.open = open;
         this.edits = edits;
         this.version = version;
@@ -72,7 +78,8 @@ public final class Housekeeping {
                 () -> JournalEdit.open(journal),
                 new LevelDbVersion(journal),
                 Optional.of(snapshots),
-                checkpoints);
+                checkpoints,
+                Set::of);
     }
 
     /** Of a database, which has the snapshots too. */
@@ -82,7 +89,8 @@ public final class Housekeeping {
                 () -> PostgresEdit.open(database),
                 new PostgresSchema(database),
                 Optional.empty(),
-                checkpoints);
+                checkpoints,
+                () -> OutboxTable.pendingGraphs(database));
     }
 
     /**
@@ -121,7 +129,10 @@ public final class Housekeeping {
 
     private Plan plan(GraphJournal histories, RetentionPolicy policy, long nowMillis) {
         GraphCensus census = GraphCensus.of(histories);
-        List<String> expired = census.expired(policy, nowMillis);
+        Set<String> pending = awaitingDelivery.get();
+        List<String> expired = census.expired(policy, nowMillis).stream()
+                .filter(graph -> !pending.contains(graph))
+                .toList();
         Set<String> kept = new TreeSet<>(census.graphs());
         // removeAll would search the list once for each graph if all have expired.
         expired.forEach(kept::remove);

@@ -3,6 +3,8 @@ package io.akkord.persistence.outbox;
 import io.akkord.api.GraphId;
 import io.akkord.execution.outbox.OutboxWriter;
 import io.akkord.persistence.postgres.IndexTables;
+import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresProblems;
 import io.akkord.persistence.timeline.TimelineTable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The statements on the outbox. Each is a transaction of its own, so a coordinator that hangs holds no lock. */
 public record OutboxTable(IndexTables tables) {
@@ -111,6 +114,23 @@ public record OutboxTable(IndexTables tables) {
         String sql = "SELECT 1 FROM %s.outbox WHERE NOT refused AND graph_key = ? AND is_signal <= ? LIMIT 1";
         return !tables.query(connection, sql, row -> true, graph.key(), countsSignals)
                 .isEmpty();
+    }
+
+    /** Returns the names of the graphs with pending rows. The schema of an older release has none. */
+    public static Set<String> pendingGraphs(PostgresAccess database) {
+        IndexTables tables = new IndexTables(database.schema());
+        try (Connection connection = database.connectPatiently("akkord journal")) {
+            if (!tables.query(connection, "SELECT to_regclass('%s.outbox') IS NOT NULL", row -> row.getBoolean(1))
+                    .get(0)) {
+                return Set.of();
+            }
+            return Set.copyOf(tables.query(
+                    connection,
+                    "SELECT DISTINCT graph_key FROM %s.outbox WHERE NOT refused",
+                    row -> GraphId.ofKey(row.getString(1)).value()));
+        } catch (SQLException e) {
+            throw PostgresProblems.explain(database, e);
+        }
     }
 
     public long countRefused(Connection connection) throws SQLException {
