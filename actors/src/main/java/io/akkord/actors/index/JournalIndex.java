@@ -5,9 +5,9 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.node.SameThreadExecutor;
 import io.akkord.persistence.leveldb.LevelDbJournal;
+import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.store.GraphIndex;
-import io.akkord.persistence.store.JournalBackend;
 
 /** The index of graphs in the journal of a coordinator's actor system. */
 public final class JournalIndex implements Extension {
@@ -15,16 +15,9 @@ public final class JournalIndex implements Extension {
     private final GraphIndex index;
 
     private JournalIndex(ActorSystem<?> system) {
-        this.index = isInDatabase(system)
+        this.index = PostgresDatabase.isJournalOf(system)
                 ? new PostgresIndex(system)
                 : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
-    }
-
-    public static boolean isInDatabase(ActorSystem<?> system) {
-        return system.settings()
-                .config()
-                .getString("akka.persistence.journal.plugin")
-                .endsWith("." + JournalBackend.POSTGRESQL.word());
     }
 
     /** The first call starts the journal, and must come before anything of the actor system persists. */

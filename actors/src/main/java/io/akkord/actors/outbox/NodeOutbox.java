@@ -5,7 +5,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
-import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
@@ -32,7 +31,7 @@ public final class NodeOutbox implements Extension {
 
     private NodeOutbox(ActorSystem<?> system) {
         this.system = system;
-        this.isInDatabase = JournalIndex.isInDatabase(system);
+        this.isInDatabase = PostgresDatabase.isJournalOf(system);
         this.relay = system.ignoreRef();
     }
 
