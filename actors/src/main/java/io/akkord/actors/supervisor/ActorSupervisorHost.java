@@ -219,7 +219,8 @@ final class ActorSupervisorHost implements SupervisorHost {
                         .dispatchers()
                         .lookup(DispatcherSelector.fromConfig(operations.dispatcher()))
                         .execute(work),
-                work -> operations.run(id, work));
+                work -> operations.run(id, work),
+                LeaseFence.of(context.getSystem())::isOpen);
     }
 
     @Override

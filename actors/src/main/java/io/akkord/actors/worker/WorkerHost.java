@@ -132,7 +132,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
         this.positions = provisions.shared(JournalPositions.class, JournalPositions::new);
         this.environment = new TaskEnvironment(provisions, this::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
-        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
+        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, storedInputs()));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
         this.port = new HostEffects(this);
         this.core = new WorkerCore(

@@ -87,6 +87,7 @@ public final class LinkMessages {
                 new ToWorker.ReportRetries(),
                 new ToWorker.OpenBranch(
                         new ToWorker.OpenGraph(3, Ordering.FIFO, 5, false, 9), 11, TokenMarks.NONE.with(4, 11)),
+                new ToWorker.RecordedDigests(ints(3, 9), ints(-5, 77)),
                 new ToWorker.Yield(3, new int[] {7, 9}, true),
                 new ToWorker.Retract(7),
                 new ToWorker.HandBack(),

@@ -41,7 +41,8 @@ public sealed interface ToWorker
                 ToWorker.Unwanted,
                 ToWorker.Yield,
                 ToWorker.ReportRetries,
-                ToWorker.OpenBranch {
+                ToWorker.OpenBranch,
+                ToWorker.RecordedDigests {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -208,4 +209,7 @@ public sealed interface ToWorker
 
     /** Replaces {@link OpenGraph} if the journal may have lost commits. The receiver drops what it has of another branch. */
     record OpenBranch(OpenGraph open, long branch, TokenMarks marks) implements ToWorker {}
+
+    /** Follows {@link OpenBranch}. A stored result of another branch may be read only if it has the digest that is given here. */
+    record RecordedDigests(int[] tasks, int[] digests) implements ToWorker {}
 }

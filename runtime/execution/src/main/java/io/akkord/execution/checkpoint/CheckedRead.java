@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +22,19 @@ record CheckedRead<T>(@Nullable T value, int digest, String problem) {
 
     /** A reader of whole files. An unchecked exception of the given reader comes out only if the file is intact. */
     static <T> ResultReader<CheckedRead<T>> of(GraphId graph, int task, ResultReader<T> reader) {
-        return of(graph, task, 0, reader);
+        return of(graph, task, header -> true, reader);
     }
 
-    /** @param branch unless it is 0, a result of another branch is not trusted */
-    static <T> ResultReader<CheckedRead<T>> of(GraphId graph, int task, long branch, ResultReader<T> reader) {
+    /** @param isTrusted rejects the results of other branches of the graph */
+    static <T> ResultReader<CheckedRead<T>> of(
+            GraphId graph, int task, Predicate<CheckpointHeader> isTrusted, ResultReader<T> reader) {
         return (file, size) -> {
             CheckpointHeader header = CheckpointHeader.read(file.readNBytes(CheckpointHeader.LENGTH))
                     .orElse(null);
             if (header == null || !header.isOf(graph, task)) {
                 return damaged("its header is damaged or belongs to another task");
             }
-            if (branch != 0 && header.format() != CheckpointHeader.formatOf(branch)) {
+            if (!isTrusted.test(header)) {
                 return damaged("it was computed in another timeline of the journal's database");
             }
             long length = size - CheckpointHeader.LENGTH;

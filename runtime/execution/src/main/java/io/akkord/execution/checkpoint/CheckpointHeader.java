@@ -30,8 +30,12 @@ record CheckpointHeader(int graph, int task, long length, int digest, int format
     }
 
     /** A graph leaves the branch 0 only at a cluster version whose nodes all read the other formats. */
-    static int formatOf(long branch) {
+    private static int formatOf(long branch) {
         return branch == 0 ? FORMAT : Long.hashCode(branch) | Integer.MIN_VALUE;
+    }
+
+    boolean isOfBranch(long branch) {
+        return format == formatOf(branch);
     }
 
     private static int nameOf(GraphId graph) {

@@ -35,6 +35,7 @@ public final class CheckpointStore {
     private final StoreLocation place;
     private final ResultFiles files;
     private final RetiredIncarnations retired;
+    private final TrustedResults trusted;
 
     /** A directory is made with the first result. */
     public CheckpointStore(StoreLocation place) {
@@ -42,10 +43,11 @@ public final class CheckpointStore {
     }
 
     private CheckpointStore(StoreLocation place, ResultFiles outside) {
-        this(place, outside, "");
+        this(place, outside, "", new TrustedResults());
     }
 
-    private CheckpointStore(StoreLocation place, ResultFiles outside, String fence) {
+    private CheckpointStore(StoreLocation place, ResultFiles outside, String fence, TrustedResults trusted) {
+        this.trusted = trusted;
         this.place = place;
         this.files = place.database() == null ? outside : new TieredResults(place, outside, fence);
         this.retired = new RetiredIncarnations(files);
@@ -78,6 +80,16 @@ public final class CheckpointStore {
         return place.database() != null && files.database().isPresent();
     }
 
+    /**
+     * Returns why a result that is too large for the database can be stored nowhere. A configured store that other nodes do not see
+     * may only be unmounted, so it is no reason.
+     */
+    public Optional<String> refusalOf(long size) {
+        return files.database()
+                .filter(rows -> rows.database().isDefault())
+                .flatMap(rows -> rows.admitOutside(StoreRows.tooLarge("a result", size)));
+    }
+
     /** Whether the database has this result, or refers to a file outside for the task. */
     public boolean hasRow(GraphId graph, int task, int digest) {
         return files.database()
@@ -93,7 +105,12 @@ public final class CheckpointStore {
     public CheckpointStore fencedBy(GraphId graph, long life) {
         return life == 0 || place.database() == null
                 ? this
-                : new CheckpointStore(place, files.outside(), RetiredIncarnations.fileOf(graph, life));
+                : new CheckpointStore(place, files.outside(), RetiredIncarnations.fileOf(graph, life), trusted);
+    }
+
+    /** Returns a view in which all other results read as missing. */
+    public CheckpointStore restrictedTo(TrustedResults results) {
+        return new CheckpointStore(place, files.outside(), "", results);
     }
 
     /**
@@ -162,7 +179,7 @@ public final class CheckpointStore {
         if (branch.id() != 0) {
             branch.requireCurrent().run();
         }
-        Optional<T> first = read(graph, task, branch.id(), reader);
+        Optional<T> first = read(graph, task, header -> branch.id() == 0 || header.isOfBranch(branch.id()), reader);
         if (first.isEmpty()) {
             write(graph, draft, true);
         }
@@ -264,12 +281,14 @@ public final class CheckpointStore {
 
     /** What the reader makes of a stored result of any size; empty if there is none that can be trusted. */
     public <T> Optional<T> read(GraphId graph, int task, ResultReader<T> reader) {
-        return read(graph, task, 0, reader);
+        return read(graph, task, header -> trusted.admits(graph, task, header), reader);
     }
 
-    private <T> Optional<T> read(GraphId graph, int task, long branch, ResultReader<T> reader) {
+    private <T> Optional<T> read(
+            GraphId graph, int task, Predicate<CheckpointHeader> isTrusted, ResultReader<T> reader) {
         try {
-            CheckedRead<T> read = files.read(folderOf(graph).fileOf(task), CheckedRead.of(graph, task, branch, reader));
+            CheckedRead<T> read =
+                    files.read(folderOf(graph).fileOf(task), CheckedRead.of(graph, task, isTrusted, reader));
             T value = read.value();
             if (value != null) {
                 return Optional.of(value);
@@ -289,7 +308,7 @@ public final class CheckpointStore {
         try {
             ResultLocation found = files.locate(folder.fileOf(task));
             return folder.header(task)
-                    .filter(header -> header.isOf(graph, task))
+                    .filter(header -> header.isOf(graph, task) && trusted.admits(graph, task, header))
                     .map(header -> found);
         } catch (IOException e) {
             return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,8 +20,13 @@ import java.util.function.Supplier;
  *
  * @param blocking runs the operations that write whole values
  * @param ordered runs an operation after all earlier ones for the same graph id
+ * @param hasLease whether this coordinator cannot have been replaced yet
  */
-public record StoredGraphFiles(GivenValues values, Executor blocking, Function<Runnable, CompletionStage<Void>> ordered)
+public record StoredGraphFiles(
+        GivenValues values,
+        Executor blocking,
+        Function<Runnable, CompletionStage<Void>> ordered,
+        BooleanSupplier hasLease)
         implements GraphFiles {
     @Override
     public void put(int number, Supplier<byte[]> value, Consumer<StoreAnswer<Given>> answer) {
@@ -47,7 +53,7 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
                 .folderOf(values.graph())
                 .header(number)
                 .filter(header -> header.digest() != digest)
-                .filter(header -> branch == 0 || header.format() != CheckpointHeader.formatOf(branch))
+                .filter(header -> branch == 0 || !header.isOfBranch(branch))
                 .isPresent();
         answerOf(CompletableFuture.supplyAsync(check, blocking)).thenAccept(answer);
     }
@@ -59,9 +65,22 @@ public record StoredGraphFiles(GivenValues values, Executor blocking, Function<R
 
     @Override
     public void clear(Clearing clearing, Consumer<StoreAnswer<Long>> answer) {
-        answerOf(ordered.apply(() -> values.store().clear(values.graph(), clearing))
+        Clearing fenced = new Clearing(
+                clearing.retiredLife(),
+                number -> clearing.numbers().test(number) && requireLease(),
+                clearing.token(),
+                clearing.isTakenOver());
+        answerOf(ordered.apply(() -> values.store().clear(values.graph(), fenced))
                         .thenApply(done -> clearing.token()))
                 .thenAccept(answer);
+    }
+
+    /** A successor in another branch of the graph uses another token, so it cannot stop this deletion. */
+    private boolean requireLease() {
+        if (!hasLease.getAsBoolean()) {
+            throw new StoreAwayException("this coordinator has no valid lease, so it deletes no results", null);
+        }
+        return true;
     }
 
     @Override

@@ -198,7 +198,8 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         return new StoredGraphFiles(
                 new GivenValues(cluster.network.store(), id),
                 process::execute,
-                work -> CompletableFuture.runAsync(work, Runnable::run));
+                work -> CompletableFuture.runAsync(work, Runnable::run),
+                () -> true);
     }
 
     @Override

@@ -164,7 +164,7 @@ final class InputFetches {
                 graph,
                 worker.codec(graph),
                 worker.results().discardingIf(dropFlag(graph)::get),
-                worker.checkpoints(),
+                worker.storedInputs(),
                 worker.environment(),
                 worker.transfers());
     }

@@ -96,6 +96,8 @@ public final class Links {
     private void deliver(String graph, ToWorker message) {
         worker.unrecordedRows().heard(graph, message);
         core.received(graph, message);
+        // The core drops a graph before it opens another branch.
+        worker.trustedResults().heard(graph, message);
     }
 
     /** Sends what has gathered after a burst of messages. Completions are included only if {@code report} is set. */

@@ -121,6 +121,11 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         if (!usesDatabase) {
             worker.requireMayStore();
         }
+        if (usesDatabase
+                && result.size() > FileRows.MOST_BYTES
+                && !task.options().effect()) {
+            refuseUnlessShared(store, result.size());
+        }
         if ((!usesDatabase || result.size() > FileRows.MOST_BYTES) && !worker.hasRoom(result.size())) {
             throw new StoreAwayException(
                     "the disk of the checkpoint store or of the spill directory has no room for " + result.size()
@@ -148,6 +153,13 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                     return Optional.<Encoded>empty();
                 })
                 .orElse(result);
+    }
+
+    /** An effect has happened, so it waits for a shared directory instead. */
+    private static void refuseUnlessShared(CheckpointStore store, long size) {
+        store.refusalOf(size).ifPresent(refusal -> {
+            throw new OperationRefusedException(refusal);
+        });
     }
 
     /**

@@ -12,6 +12,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CallingBody;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreAwayException;
+import io.akkord.execution.checkpoint.TrustedResults;
 import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.fetch.StoreWaits;
 import io.akkord.execution.fetch.TransferListener;
@@ -39,6 +40,7 @@ public abstract class Worker implements CallingBody.Worker {
     private final LeaseTimes leases;
     private final StoreWaits storeWaits = new StoreWaits(this::isClosed);
     private final UnrecordedRows unrecordedRows = new UnrecordedRows(this);
+    private final TrustedResults trustedResults = new TrustedResults();
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();
 
@@ -143,6 +145,15 @@ public abstract class Worker implements CallingBody.Worker {
         return unrecordedRows;
     }
 
+    TrustedResults trustedResults() {
+        return trustedResults;
+    }
+
+    /** Returns the checkpoint store for reading the results of tasks. */
+    protected final CheckpointStore storedInputs() {
+        return checkpoints().restrictedTo(trustedResults);
+    }
+
     protected StoreWaits storeWaits() {
         return storeWaits;
     }
@@ -187,6 +198,7 @@ public abstract class Worker implements CallingBody.Worker {
     protected void dropGraph(String graph) {
         bodies.remove(graph);
         unrecordedRows.forget(graph);
+        trustedResults.forget(graph);
         results().closeGraph(graph);
     }
 

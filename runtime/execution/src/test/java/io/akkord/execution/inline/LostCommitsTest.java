@@ -20,6 +20,7 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.execution.loop.EventLoop;
 import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The coordinator dies together with the journal's last commits, at every commit of a program. Workers and stored results survive. */
 @Timeout(300)
@@ -298,11 +301,56 @@ class LostCommitsTest {
         }
     }
 
+    static int lengthAfterSignals(String text, int first, String second) {
+        return text.length();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTaskDoesNotReadAResultThatLostWorkHasReplacedAfterTheFailover(boolean isImpure) {
+        Failover failover = new Failover(1, 0, 0);
+        InlineCluster cluster = failover.cluster;
+        try (InlineSession session = new InlineSession(cluster)) {
+            Task<String> text = Task.call(String::repeat, "a", LARGE).checkpointed();
+            GraphHandle<Integer> graph = session.submit(
+                    "text",
+                    Task.combine(
+                            LostCommitsTest::lengthAfterSignals,
+                            isImpure ? text.impure() : text,
+                            Task.awaiting("first", String.class).map(String::length),
+                            Task.awaiting("second", String.class)));
+            cluster.advance(Duration.ofSeconds(1));
+            failover.keep(failover.commits.size());
+            session.signal("text", "first", "");
+            cluster.advance(Duration.ofSeconds(1));
+            cluster.workerNames().forEach(cluster::crashWorker);
+            cluster.restart();
+
+            overwrite(failover, "lost", 0);
+            session.signal("text", "second", "");
+
+            if (isImpure) {
+                cluster.advance(Duration.ofMinutes(1));
+                assertThat(Results.await(graph.status()).message().orElse("")).contains("cannot be read");
+                overwrite(failover, "a".repeat(LARGE), 0);
+            }
+            assertThat(graph.await()).isEqualTo(LARGE);
+        }
+    }
+
     private static void overwrite(Failover failover, String value, long branch) {
         byte[] bytes = new ValueCodec(AllowList.everything(), failover.cluster.loader).encode(value);
         CheckpointStore store = failover.cluster.network.store();
+        GraphId graph = new GraphId("text");
+        int task = failover.cluster
+                .journal
+                .replay(graph)
+                .checkpointed()
+                .keySet()
+                .iterator()
+                .next();
         store.storeOrOverwrite(
-                new GraphId("text"), 0, ResultBytes.of(bytes), () -> {}, new CheckpointStore.Branch(branch, () -> {}));
+                graph, task, ResultBytes.of(bytes), () -> {}, new CheckpointStore.Branch(branch, () -> {}));
     }
 
     @Test

@@ -12,9 +12,11 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects one {@link Decision}, and is all that changes the truth meanwhile. Every fact is applied as soon as it is
@@ -26,6 +28,7 @@ public final class Recorder {
     private final GraphView state;
     private final WorkerSessions sessions;
     private final PeerAddresses peers;
+    private @Nullable BranchOpening opening;
     private int clusterVersion = ClusterVersion.OLDEST;
     private List<GraphEvent> events = new ArrayList<>();
     private List<Instruction> instructions = new ArrayList<>();
@@ -135,10 +138,21 @@ public final class Recorder {
             ToWorker.OpenGraph open = new ToWorker.OpenGraph(
                     session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life());
             Timeline timeline = state.timeline();
-            instruct(new Instruction.Send(
-                    session.worker,
-                    timeline.isFirst() ? open : new ToWorker.OpenBranch(open, timeline.branch(), timeline.marks())));
+            if (timeline.isFirst()) {
+                instruct(new Instruction.Send(session.worker, open));
+            } else {
+                branchOpening()
+                        .messages(open, timeline)
+                        .forEach(message -> instruct(new Instruction.Send(session.worker, message)));
+            }
         }
+    }
+
+    private BranchOpening branchOpening() {
+        if (opening == null) {
+            opening = BranchOpening.of(state.timeline().branch() == 0 ? Map.of() : truth.checkpointed());
+        }
+        return opening;
     }
 
     /** Stops a worker from retrying tasks by itself, as soon as another worker could take them. */

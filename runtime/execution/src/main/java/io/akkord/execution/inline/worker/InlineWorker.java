@@ -164,7 +164,7 @@ public final class InlineWorker extends Worker implements AutoCloseable {
     }
 
     ResultSource served() {
-        return new ServedResults(results, checkpoints());
+        return new ServedResults(results, storedInputs());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.akkord.cluster.postgres;
 import static io.akkord.cluster.postgres.PostgresRowsTest.bytes;
 import static io.akkord.cluster.postgres.PostgresRowsTest.execute;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
@@ -171,6 +172,12 @@ class PostgresResultsTest {
                 other,
                 "UPDATE %s.stored_file SET content = overlay(content PLACING 'damage' FROM 100) WHERE folder = 'carried'");
         assertThat(tool(other, "verify").code()).isEqualTo(ExitCode.DAMAGED);
+        execute(other, "INSERT INTO %s.outbox (graph_key, is_signal, request) VALUES ('carried', FALSE, '')");
+        assertWorks(tool(other, "prune", "--keep=0"));
+        assertThat(count(other, "%s.stored_file WHERE folder = 'carried'"))
+                .as("a graph with a pending start stays")
+                .isOne();
+        execute(other, "DELETE FROM %s.outbox");
         assertWorks(tool(other, "prune", "--keep=0"));
         assertThat(count(other, "%s.stored_file WHERE folder <> '.store'")).isZero();
     }
@@ -191,7 +198,14 @@ class PostgresResultsTest {
     }
 
     @Test
-    void aResultThatIsTooLargeWaitsForASharedDirectoryAndSaysWhy() throws Exception {
+    void aResultThatIsTooLargeIsRefusedWithoutASharedDirectory() {
+        assertThatThrownBy(() -> akkord.compute(Task.call(PostgresRowsTest::bytes, FileRows.MOST_BYTES)))
+                .hasMessageContaining("20 MiB")
+                .hasMessageContaining("akkord.storage.checkpoints");
+    }
+
+    @Test
+    void anEffectWhoseResultIsTooLargeWaitsForASharedDirectoryAndSaysWhy() throws Exception {
         GraphHandle<byte[]> large = akkord.submit(
                 "large", Task.call(PostgresRowsTest::bytes, FileRows.MOST_BYTES).effect());
         await(() -> message(large).contains("20 MiB"));
