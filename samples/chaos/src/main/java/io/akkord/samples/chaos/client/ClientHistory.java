@@ -102,11 +102,12 @@ public final class ClientHistory {
         }
     }
 
+    /** A request that has waited long may have been served at any moment of its wait, so it proves nothing. */
     private void checkOneCluster(List<String> found) {
         Map<String, Service> latest = new HashMap<>();
         for (Service after : services) {
             Service before = latest.put(after.coordinator(), after);
-            if (before != null && after.began() - before.ended() < SAME_CLUSTER_SECONDS) {
+            if (before != null && after.ended() - before.began() < SAME_CLUSTER_SECONDS) {
                 services.stream()
                         .filter(other -> before.began() < other.began() && other.ended() < after.ended())
                         .filter(other -> other.members().stream()

@@ -40,4 +40,13 @@ class ClientHistoryTest {
         history.served(new Service("a", 4, 5, Set.of("a", "b")));
         assertThat(history.violations()).singleElement().asString().contains("two clusters");
     }
+
+    @Test
+    void aRequestMayWaitForItsClusterWhileThePreviousOneStillServes() {
+        history.served(new Service("c", 2, 3, Set.of("c")));
+        history.served(new Service("a", 0, 30, Set.of("a")));
+        history.served(new Service("a", 31, 32, Set.of("a")));
+
+        assertThat(history.violations()).isEmpty();
+    }
 }
