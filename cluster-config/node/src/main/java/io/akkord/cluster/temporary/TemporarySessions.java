@@ -1,5 +1,7 @@
 package io.akkord.cluster.temporary;
 
+import io.akkord.cluster.settings.LocalPlan;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.Session;
@@ -38,7 +40,8 @@ public final class TemporarySessions {
     }
 
     /** @param hasDirectory whether the journal is to stay in the {@code akkord.directory} of these settings */
-    public static Session onNode(Config config, boolean hasDirectory) {
+    public static Session onNode(Config given, boolean hasDirectory) {
+        Config config = withoutReplicas(given);
         ScratchFolder folder = new ScratchFolder(temporaryFolder());
         try {
             AkkordNode node = AkkordNode.startLocal(
@@ -53,6 +56,14 @@ public final class TemporarySessions {
             close(() -> {}, folder);
             throw refused;
         }
+    }
+
+    /** A tool must not join a service whose settings it has found, and take over graphs for which it has no code. */
+    private static Config withoutReplicas(Config config) {
+        return new LocalPlan(config).node().discoversInDatabase()
+                ? ConfigFactory.parseString("akkord { discovery.method = none, journal.backend = leveldb }")
+                        .withFallback(config)
+                : config;
     }
 
     private static void close(Runnable node, ScratchFolder folder) {

@@ -1,5 +1,8 @@
 package io.akkord.cluster.postgres;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.akkord.cluster.temporary.TemporarySessions;
+import io.akkord.api.Session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -69,6 +72,16 @@ class EqualReplicasTest {
                     .hasSize(2000);
         }
         assertThat(new PostgresSchema(journal).read()).isEqualTo(3);
+    }
+
+    @Test
+    @Timeout(120)
+    void aToolWithTheSettingsOfReplicasComputesByItself() {
+        try (Session tool = TemporarySessions.onNode(settings(journal, "akkord.discovery.method = database"), false)) {
+            assertThat(tool.compute(Task.call(String::length, "four"))).isEqualTo(4);
+        }
+
+        assertThatThrownBy(() -> new PostgresSchema(journal).check("a test")).hasMessageContaining("has no journal");
     }
 
     private AkkordNode replica(PostgresAccess access) {
