@@ -1,14 +1,14 @@
 package io.akkord.cluster.temporary;
 
-import io.akkord.cluster.settings.LocalPlan;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.Session;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.OwningSession;
+import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.execution.direct.DirectSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;

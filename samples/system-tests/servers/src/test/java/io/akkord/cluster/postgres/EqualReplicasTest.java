@@ -1,16 +1,16 @@
 package io.akkord.cluster.postgres;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.akkord.cluster.temporary.TemporarySessions;
-import io.akkord.api.Session;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
+import io.akkord.cluster.temporary.TemporarySessions;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import java.nio.file.Path;
