@@ -55,9 +55,9 @@ import io.akkord.execution.fetch.StoredResults;
 import io.akkord.execution.rows.StoreDatabase;
 import io.akkord.execution.transfer.RowServer;
 import io.akkord.execution.transfer.TransferServer;
-import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.results.PostgresRows;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.JournalBackend;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -125,7 +125,7 @@ public final class NodeRuntime implements AutoCloseable {
                 new AdminEndpoint.Node(
                         settings, directory, host, transferPort(host), inspection, index, graphs::search));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
-        if (index.isPresent() && PostgresDatabase.isJournalOf(system)) {
+        if (index.isPresent() && JournalBackend.POSTGRESQL.isUsedBy(system)) {
             NodeOutbox.of(system).startRelay(gateway);
         }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.persistence.postgres.PostgresDatabase;
+import io.akkord.persistence.store.JournalBackend;
 import io.akkord.persistence.timeline.TimelineWatch;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ public final class ReplayedTimeline {
     private final long changes;
 
     public ReplayedTimeline(ActorSystem<?> system, NodeSettings.Storage storage) {
-        this.watch = storage.backend().isShared() && PostgresDatabase.isJournalOf(system)
+        this.watch = storage.backend().isShared() && JournalBackend.POSTGRESQL.isUsedBy(system)
                 ? PostgresDatabase.of(system).timeline()
                 : null;
         this.changes = watch == null ? 0 : watch.changes();

@@ -5,9 +5,9 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.node.SameThreadExecutor;
 import io.akkord.persistence.leveldb.LevelDbJournal;
-import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.JournalBackend;
 
 /** The index of graphs in the journal of a coordinator's actor system. */
 public final class JournalIndex implements Extension {
@@ -15,7 +15,7 @@ public final class JournalIndex implements Extension {
     private final GraphIndex index;
 
     private JournalIndex(ActorSystem<?> system) {
-        this.index = PostgresDatabase.isJournalOf(system)
+        this.index = JournalBackend.POSTGRESQL.isUsedBy(system)
                 ? new PostgresIndex(system)
                 : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
     }

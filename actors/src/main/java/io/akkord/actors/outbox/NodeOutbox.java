@@ -16,6 +16,7 @@ import io.akkord.persistence.outbox.OutboxRow;
 import io.akkord.persistence.outbox.OutboxTable;
 import io.akkord.persistence.postgres.JournalPool;
 import io.akkord.persistence.postgres.PostgresDatabase;
+import io.akkord.persistence.store.JournalBackend;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +32,7 @@ public final class NodeOutbox implements Extension {
 
     private NodeOutbox(ActorSystem<?> system) {
         this.system = system;
-        this.isInDatabase = PostgresDatabase.isJournalOf(system);
+        this.isInDatabase = JournalBackend.POSTGRESQL.isUsedBy(system);
         this.relay = system.ignoreRef();
     }
 

@@ -101,13 +101,6 @@ public final class PostgresDatabase implements Extension {
         return timeline;
     }
 
-    public static boolean isJournalOf(ActorSystem<?> system) {
-        return system.settings()
-                .config()
-                .getString("akka.persistence.journal.plugin")
-                .equals(PLUGIN);
-    }
-
     public static PostgresDatabase of(ClassicActorSystemProvider system) {
         return ID.get(system);
     }

@@ -1,5 +1,6 @@
 package io.akkord.persistence.store;
 
+import akka.actor.typed.ActorSystem;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,14 @@ public enum JournalBackend {
     /** Path of Akka's settings for reading it by queries. */
     public String readJournal() {
         return "akka.persistence.query.journal." + word();
+    }
+
+    /** Whether an actor system has its journal here. */
+    public boolean isUsedBy(ActorSystem<?> system) {
+        return system.settings()
+                .config()
+                .getString("akka.persistence.journal.plugin")
+                .endsWith("." + word());
     }
 
     /** Whether several coordinators can use it at the same time. */
