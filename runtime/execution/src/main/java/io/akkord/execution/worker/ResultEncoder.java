@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable beforeVisible) {
     private static final byte[] NOT_INLINE = {};
+
+    /** A coordinator puts a deleted marker back only after it was asked again, so one miss proves no separate directory. */
+    private static final int MISSES_BEFORE_REFUSAL = 5;
 
     /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
     public record Encoded(
@@ -106,12 +110,16 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
 
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) {
         beforeStoring.run();
-        return worker.storeWaits()
-                .repeat(
-                        task.graphId(),
-                        () -> worker.checkpoints().usesDatabase()
-                                ? worker.unrecordedRows().write(task, () -> write(task, result, codec))
-                                : write(task, result, codec));
+        AtomicInteger misses = new AtomicInteger();
+        return worker.storeWaits().repeat(task.graphId(), () -> {
+            if (!worker.checkpoints().usesDatabase()) {
+                return write(task, result, codec);
+            }
+            if (result.size() > FileRows.MOST_BYTES && !task.options().effect()) {
+                refuseUnlessShared(result.size(), misses);
+            }
+            return worker.unrecordedRows().write(task, () -> write(task, result, codec));
+        });
     }
 
     private Encoded write(TaskRow task, Encoded result, ValueCodec codec) {
@@ -120,11 +128,6 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         boolean usesDatabase = store.usesDatabase();
         if (!usesDatabase) {
             worker.requireMayStore();
-        }
-        if (usesDatabase
-                && result.size() > FileRows.MOST_BYTES
-                && !task.options().effect()) {
-            refuseUnlessShared(store, result.size());
         }
         if ((!usesDatabase || result.size() > FileRows.MOST_BYTES) && !worker.hasRoom(result.size())) {
             throw new StoreAwayException(
@@ -156,9 +159,11 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
     }
 
     /** An effect has happened, so it waits for a shared directory instead. */
-    private static void refuseUnlessShared(CheckpointStore store, long size) {
-        store.refusalOf(size).ifPresent(refusal -> {
-            throw new OperationRefusedException(refusal);
+    private void refuseUnlessShared(long size, AtomicInteger misses) {
+        worker.checkpoints().refusalOf(size).ifPresent(refusal -> {
+            throw misses.incrementAndGet() < MISSES_BEFORE_REFUSAL
+                    ? new StoreAwayException(refusal, null)
+                    : new OperationRefusedException(refusal);
         });
     }
 
