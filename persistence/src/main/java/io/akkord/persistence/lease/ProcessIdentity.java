@@ -1,8 +1,7 @@
 package io.akkord.persistence.lease;
 
+import io.akkord.api.internal.os.Procfs;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
  * Identifies a process so that a successor can prove that it has ended, and need not wait for its lease. Process ids can be
@@ -20,18 +19,7 @@ public final class ProcessIdentity {
 
     private static String scope() {
         try {
-            if (!Files.readSymbolicLink(Path.of("/proc/self"))
-                    .toString()
-                    .equals(Long.toString(ProcessHandle.current().pid()))) {
-                return "";
-            }
-            return String.join(
-                    " ",
-                    Files.readString(Path.of("/proc/sys/kernel/hostname")).strip(),
-                    Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip(),
-                    Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString(),
-                    "user " + Files.getAttribute(Path.of("/proc/self"), "unix:uid"),
-                    "process ");
+            return Procfs.userScope() + " process ";
         } catch (IOException | UnsupportedOperationException notLinux) {
             return "";
         }
@@ -45,6 +33,6 @@ public final class ProcessIdentity {
     static boolean hasEnded(String process) {
         return !process.isEmpty()
                 && !isForeign(process)
-                && Files.notExists(Path.of("/proc", process.substring(SCOPE.length())));
+                && Procfs.isGone(Long.parseLong(process.substring(SCOPE.length())));
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.persistence.leveldb;
 
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.os.Procfs;
 import io.akkord.api.scratch.FileClaim;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.chain.HighWaterMarkFiles;
@@ -9,9 +10,7 @@ import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
  * only the owner of its {@link FileClaim} opens the file, and tools that only read never open it at all.
  */
 public final class LevelDbLock implements AutoCloseable {
-
-    private static final Path LOCKS = Path.of("/proc/locks");
 
     private final Path directory;
     private final FileClaim claim;
@@ -115,37 +112,7 @@ public final class LevelDbLock implements AutoCloseable {
 
     /** The process that has the directory open, as far as the kernel tells; opens nothing in the directory. */
     static OptionalLong holder(Path directory) {
-        try {
-            long inode = ((Number) Files.getAttribute(fileOf(directory), "unix:ino")).longValue();
-            long device = ((Number) Files.getAttribute(fileOf(directory), "unix:dev")).longValue();
-            return holder(Files.readAllLines(LOCKS), device, inode);
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
-            return OptionalLong.empty();
-        }
-    }
-
-    /**
-     * Lines are {@code 1: POSIX ADVISORY WRITE pid major:minor:inode start end}; those of waiters have an arrow. Some file
-     * systems show another device there than to {@code stat}; for this process the inode alone must do, as a mistake
-     * would cost the lock.
-     */
-    static OptionalLong holder(List<String> locks, long device, long inode) {
-        String place = String.format("%02x:%02x:%d", major(device), minor(device), inode);
-        String self = Long.toString(ProcessHandle.current().pid());
-        return locks.stream()
-                .map(line -> line.trim().split("\\s+"))
-                .filter(words -> words.length >= 6 && words[1].equals("POSIX"))
-                .filter(words -> words[5].equals(place) || (words[4].equals(self) && words[5].endsWith(":" + inode)))
-                .mapToLong(words -> Long.parseLong(words[4]))
-                .findFirst();
-    }
-
-    private static long major(long device) {
-        return (device >>> 8 & 0xFFF) | (device >>> 32 & ~0xFFFL);
-    }
-
-    private static long minor(long device) {
-        return (device & 0xFF) | (device >>> 12 & ~0xFFL);
+        return Procfs.lockHolder(fileOf(directory));
     }
 
     static JournalUnavailableException locked(Path directory, OptionalLong holder) {

@@ -13,7 +13,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -159,18 +158,6 @@ class LevelDbPreflightTest {
         assertThat(PreflightProcess.run(journal(), "-Djava.io.tmpdir=/nonexistent"))
                 .startsWith("the native LevelDB does not load from /nonexistent on ")
                 .endsWith("akka.persistence.journal.leveldb.native = off");
-    }
-
-    @Test
-    void linesOfTheKernelAreUnderstood() {
-        List<String> locks = List.of(
-                "1: FLOCK  ADVISORY  WRITE 11 fe:00:77 0 EOF",
-                "2: POSIX  ADVISORY  WRITE 12 fe:01:77 0 EOF",
-                "2: -> POSIX  ADVISORY  WRITE 14 fe:00:77 0 EOF",
-                "3: POSIX  ADVISORY  WRITE 13 fe:00:77 0 EOF");
-
-        assertThat(LevelDbLock.holder(locks, 0xFE00, 77)).isEqualTo(OptionalLong.of(13));
-        assertThat(LevelDbLock.holder(locks, 0xFE00, 78)).isEmpty();
     }
 
     @Test

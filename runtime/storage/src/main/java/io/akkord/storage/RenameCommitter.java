@@ -2,9 +2,11 @@ package io.akkord.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.akkord.api.internal.os.FileNames;
 import io.akkord.storage.OutputFolder.Part;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.PartitionSpelling;
 import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Store;
@@ -17,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -136,9 +139,13 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         if (!earlier.isEmpty()) {
             store.write(fresh.resolve(EARLIER_FILE + String.join("_", earlier)), out -> {}, true);
         }
+        UnaryOperator<String> spelled = target.isLocal() && FileNames.ignoresCase(fresh.toPath())
+                ? PartitionSpelling.distinguishing(
+                        parts.stream().map(Part::name).toList())
+                : UnaryOperator.identity();
         for (Part part : parts) {
             Location tried = beside(TRIES).resolve(part.attempt());
-            Location named = fresh.resolve(part.name());
+            Location named = fresh.resolve(spelled.apply(part.name()));
             if (exists(tried)) {
                 store.makeFolders(named.parent());
                 store.rename(tried, named);

@@ -157,7 +157,7 @@ public final class TableFormats {
     /** Returns the format of the table whose root is this folder. In a bucket, that takes up to three requests. */
     public static Optional<Format> at(Storage storage, String folder) throws IOException {
         Location location = storage.locate(folder);
-        if (location.isWeb() || (location.isLocal() && !Files.isDirectory(location.toPath()))) {
+        if (location.isWeb() || !location.canExist() || (location.isLocal() && !Files.isDirectory(location.toPath()))) {
             return Optional.empty();
         }
         return storage.tableFormats(location).markedIn(location, null).map(Table::format);

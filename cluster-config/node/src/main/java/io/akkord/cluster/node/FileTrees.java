@@ -1,5 +1,6 @@
 package io.akkord.cluster.node;
 
+import io.akkord.api.internal.os.OpenFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ public final class FileTrees {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            Files.deleteIfExists(file);
+            OpenFiles.delete(file);
             return FileVisitResult.CONTINUE;
         }
 
@@ -43,7 +44,7 @@ public final class FileTrees {
             if (reason != null && !(reason instanceof NoSuchFileException)) {
                 throw reason;
             }
-            Files.deleteIfExists(directory);
+            OpenFiles.delete(directory);
             return FileVisitResult.CONTINUE;
         }
     }

@@ -108,6 +108,8 @@ public final class LocalPlan {
                         HttpSettings.OFF,
                         SettingTable.SLOTS.path(),
                         slots == 0 ? share : slots,
+                        SettingTable.SECRET_FILE.path(),
+                        SettingsReader.secretFile(local).toString(),
                         SettingTable.ALLOW.path(),
                         checked.texts(SettingTable.ALLOW),
                         SettingTable.FILES_ALLOW.path(),
@@ -119,7 +121,6 @@ public final class LocalPlan {
     /** Options of Java for a worker process; of two for the same thing Java takes the later, the user's. */
     public List<String> javaOptions() {
         List<String> options = new ArrayList<>(List.of("-XX:MaxRAMPercentage=" + 50.0 / Math.max(2, processes())));
-        // The secret is found by the home.
         Stream.concat(Stream.of("user.home"), SettingTable.SYSTEM_PROPERTIES.stream())
                 .filter(name -> System.getProperty(name) != null)
                 .forEach(name -> options.add("-D" + name + "=" + System.getProperty(name)));

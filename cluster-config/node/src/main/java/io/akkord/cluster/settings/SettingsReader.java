@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Sharing;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.cluster.discovery.Discovery;
@@ -22,6 +23,7 @@ import io.akkord.execution.rows.StoreDatabase;
 import io.akkord.execution.transfer.PortRange;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.store.JournalBackend;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -144,9 +146,23 @@ public final class SettingsReader {
 
     /** The secret by which nodes without certificates know each other; read, and made if there is none, when it is asked for. */
     public static Supplier<ClusterSecret> secret(Config config) {
-        String path = new CheckedConfig(config).text(SettingTable.SECRET_FILE);
-        String home = System.getProperty("user.home", "");
-        return SecretFile.at(Path.of(path.startsWith("~/") ? home + path.substring(1) : path));
+        return SecretFile.at(secretFile(config));
+    }
+
+    /** Returns the file with the secret. For a user without a home, the node's data directory takes its place. */
+    public static Path secretFile(Config config) {
+        CheckedConfig checked = new CheckedConfig(config);
+        String path = checked.text(SettingTable.SECRET_FILE);
+        if (!path.startsWith("~/")) {
+            return Path.of(path);
+        }
+        // Releases up to 0.3 took Java's question mark for the home.
+        Path former = Path.of(OperatingSystem.IS_WINDOWS ? "." : "?", path.substring(2));
+        return OperatingSystem.home()
+                .map(home -> home.resolve(path.substring(2)))
+                .orElseGet(() -> Files.exists(former)
+                        ? former
+                        : checked.path(SettingTable.DIRECTORY).resolve(former.getFileName()));
     }
 
     private static Handshake handshake(Optional<Supplier<TlsMaterial>> tls, Config config) {

@@ -2,6 +2,8 @@ package io.akkord.cluster.tls;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -130,7 +131,7 @@ public final class CertificateFiles {
                 make(fresh, subject, names, Optional.of(authority), left);
                 // Between the two, nodes keep what they have read.
                 for (String name : List.of(NODE_KEY, NODE)) {
-                    Files.move(fresh.resolve(name), out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                    OpenFiles.move(fresh.resolve(name), out.resolve(name));
                 }
             } finally {
                 for (String name : List.of(AUTHORITY, NODE, NODE_KEY, "")) {

@@ -1,10 +1,11 @@
 package io.akkord.cluster.tls;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,7 @@ public record SecretArguments(List<String> given, Path prefix) {
             Files.createDirectories(
                     Objects.requireNonNull(draft.toAbsolutePath().getParent()));
             OwnerOnly.write(draft, "\"" + escaped + "\"\n");
-            Files.move(draft, file(index), StandardCopyOption.ATOMIC_MOVE);
+            OpenFiles.move(draft, file(index));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.cluster.tls;
 
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Users;
 import io.akkord.execution.handshake.ClusterSecret;

@@ -1,5 +1,6 @@
 package io.akkord.api.scratch;
 
+import io.akkord.api.internal.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -8,19 +9,17 @@ import java.nio.file.StandardOpenOption;
 /** Makes what is written stay when the power fails. */
 public final class Fsync {
 
-    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
-
     private Fsync() {}
 
     /** The bytes of a file. */
     public static void file(Path file) throws IOException {
         // Windows flushes only what is open for writing.
-        force(file, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
+        force(file, OperatingSystem.IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
     }
 
     /** The entries of a folder. On Windows Java cannot open one, and they are left to the file system. */
     public static void folder(Path folder) throws IOException {
-        if (!IS_WINDOWS) {
+        if (!OperatingSystem.IS_WINDOWS) {
             force(folder, StandardOpenOption.READ);
         }
     }

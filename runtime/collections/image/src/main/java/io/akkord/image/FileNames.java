@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.store.LocalAccess;
@@ -32,7 +33,7 @@ final class FileNames {
      * @throws ImageException if there is none
      */
     static String name(Path file) {
-        String name = file.toAbsolutePath().normalize().toString();
+        String name = LocalPath.withSlashes(file.toAbsolutePath().normalize().toString());
         path(name);
         return name;
     }

@@ -1,18 +1,17 @@
 package io.akkord.image;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,6 +35,9 @@ record ImagePaths(List<String> images, List<String> leftOut) {
         try {
             if (Storage.isUrl(text)) {
                 return ofUrl(text);
+            }
+            if (isGlob(text) && !Location.of(text).canExist()) {
+                return matching(text);
             }
             Path path = LocalAccess.checked(FileNames.path(text));
             if (!Files.exists(path) && isGlob(text)) {
@@ -68,12 +70,12 @@ record ImagePaths(List<String> images, List<String> leftOut) {
         for (; isGlob(begin); depth++) {
             begin = begin.substring(0, begin.lastIndexOf('/'));
         }
-        Predicate<Path> matches = matcher(FileNames.path(url));
+        Predicate<String> matches = matcher(url);
         return sorted(
                 url,
                 storage.files(begin, url.contains("**") ? Integer.MAX_VALUE : depth).stream()
                         .map(StoredFile::url)
-                        .filter(file -> matches.test(FileNames.path(file))),
+                        .filter(matches),
                 file -> !isOfMacOs(file));
     }
 
@@ -88,29 +90,25 @@ record ImagePaths(List<String> images, List<String> leftOut) {
     }
 
     private static ImagePaths matching(String glob) throws IOException {
-        Path begin = Path.of("");
-        Path pattern = Path.of(glob).toAbsolutePath().normalize();
-        begin = Objects.requireNonNullElse(pattern.getRoot(), begin);
-        for (Path part : pattern) {
-            if (isGlob(part.toString())) {
-                break;
-            }
-            begin = begin.resolve(part);
+        Location pattern = Location.of(glob);
+        Location base = pattern;
+        while (isGlob(base.path())) {
+            base = base.parent();
         }
-        Predicate<Path> matches = matcher(pattern);
+        Path begin = base.toPath();
+        // The walk adds the drive to a path that has none.
+        Predicate<String> matches = matcher(
+                Location.of(begin).url() + pattern.path().substring(base.path().length()));
         if (!Files.isDirectory(LocalAccess.checked(begin))) {
             throw new ImageException("there is no directory " + begin + ", in which " + glob + " begins");
         }
         try (Stream<Path> files = Files.walk(begin)) {
-            return sorted(glob, names(files.filter(matches)), file -> !isOfMacOs(file));
+            return sorted(glob, names(files).filter(matches), file -> !isOfMacOs(file));
         }
     }
 
-    private static Predicate<Path> matcher(Path pattern) {
-        List<PathMatcher> matchers = variants(pattern.toString()).stream()
-                .map(each -> FileSystems.getDefault().getPathMatcher("glob:" + each))
-                .toList();
-        return file -> matchers.stream().anyMatch(each -> each.matches(file));
+    private static Predicate<String> matcher(String pattern) {
+        return variants(pattern).stream().map(LocalPath::glob).reduce(file -> false, Predicate::or);
     }
 
     /** Java takes the two stars for one folder at least. Groups in braces cannot hold others. */
@@ -132,7 +130,8 @@ record ImagePaths(List<String> images, List<String> leftOut) {
 
     private static Stream<String> names(Stream<Path> paths) {
         return paths.filter(Files::isRegularFile)
-                .map(file -> file.toAbsolutePath().normalize().toString());
+                .map(file ->
+                        LocalPath.withSlashes(file.toAbsolutePath().normalize().toString()));
     }
 
     private static ImagePaths sorted(String what, Stream<String> files, Predicate<String> isImage) {

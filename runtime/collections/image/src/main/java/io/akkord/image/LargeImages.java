@@ -2,6 +2,7 @@ package io.akkord.image;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.Block;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -55,7 +56,7 @@ public final class LargeImages {
     public static Chunked open(String url, int side) {
         String path = Storage.isUrl(url)
                 ? Storage.absolute(url)
-                : FileNames.path(url).toAbsolutePath().toString();
+                : LocalPath.withSlashes(FileNames.path(url).toAbsolutePath().toString());
         UprightFile source = Recorded.value("the header of the image " + path, () -> UprightFile.of(path));
         TileFile stored = source.stored();
         long rows = source.size()[0];

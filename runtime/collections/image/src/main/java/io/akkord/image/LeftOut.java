@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-import java.io.File;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class LeftOut {
     }
 
     private static String kind(String file) {
-        String name = file.substring(file.lastIndexOf(File.separatorChar) + 1);
+        String name = file.substring(file.lastIndexOf('/') + 1);
         if (name.startsWith("._")) {
             return "._* (attributes that macOS keeps)";
         }

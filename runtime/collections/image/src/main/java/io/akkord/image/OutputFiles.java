@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,7 +23,7 @@ final class OutputFiles {
         Set<String> taken = new HashSet<>();
         List<String> targets = new ArrayList<>(names.size());
         for (String name : names) {
-            String base = Objects.toString(FileNames.path(FileNames.bare(name)).getFileName(), "image");
+            String base = lastName(Storage.isUrl(name) ? FileNames.bare(name) : LocalPath.withSlashes(name));
             String stem = base.contains(".") ? base.substring(0, base.lastIndexOf('.')) : base;
             String free = stem;
             for (int i = 2; !taken.add(free.toLowerCase(Locale.ROOT)); i++) {
@@ -32,6 +32,11 @@ final class OutputFiles {
             targets.add(Storage.resolve(whole, free + "." + ending));
         }
         return targets;
+    }
+
+    private static String lastName(String path) {
+        String[] names = path.split("/");
+        return names.length == 0 ? "image" : names[names.length - 1];
     }
 
     /** Refuses to write over what is read, by whatever name: a task that runs again must find what it read the first time. */

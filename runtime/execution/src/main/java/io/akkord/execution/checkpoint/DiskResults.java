@@ -1,5 +1,7 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.api.internal.os.FileNames;
+import io.akkord.api.internal.os.OpenFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,10 +35,9 @@ record DiskResults(Path directory) implements ResultFiles {
         if (Files.isSymbolicLink(folderOf(file))) {
             throw new IOException(folderOf(file) + " is a symbolic link");
         }
-        DurableFiles.makeFolder(folderOf(file));
+        makeFolderOf(file);
         try {
-            DurableFiles.write(
-                    directory.resolve(file), draft, replace ? DurableFiles.Naming.REPLACE : DurableFiles.Naming.FIRST);
+            DurableFiles.write(pathOf(file), draft, replace ? DurableFiles.Naming.REPLACE : DurableFiles.Naming.FIRST);
             return true;
         } catch (FileAlreadyExistsException e) {
             if (replace) {
@@ -82,8 +83,9 @@ record DiskResults(Path directory) implements ResultFiles {
     }
 
     private Path plain(String file) throws IOException {
-        Path path = directory.resolve(file);
-        if (!attributes(folderOf(file)).isDirectory() || !attributes(path).isRegularFile()) {
+        Path path = pathOf(file);
+        if (!attributes(path.resolveSibling("")).isDirectory()
+                || !attributes(path).isRegularFile()) {
             throw new IrregularFileException();
         }
         return path;
@@ -96,9 +98,9 @@ record DiskResults(Path directory) implements ResultFiles {
     @Override
     public boolean link(String file, String second) {
         try {
-            DurableFiles.makeFolder(folderOf(second));
+            makeFolderOf(second);
             delete(second);
-            Files.createLink(directory.resolve(second), directory.resolve(file));
+            Files.createLink(pathOf(second), pathOf(file));
             DurableFiles.sync(folderOf(second));
             return true;
         } catch (IOException | UnsupportedOperationException noLink) {
@@ -108,12 +110,13 @@ record DiskResults(Path directory) implements ResultFiles {
 
     @Override
     public List<String> folders() throws IOException {
-        return list(directory).stream().sorted().toList();
+        return list(directory).stream().map(FileNames::nameOf).sorted().toList();
     }
 
     @Override
     public List<String> names(String folder) throws IOException {
-        return isFolder(directory.resolve(folder)) ? list(directory.resolve(folder)) : List.of();
+        Path path = pathOf(folder);
+        return isFolder(path) ? list(path) : List.of();
     }
 
     private static List<String> list(Path folder) throws IOException {
@@ -128,13 +131,13 @@ record DiskResults(Path directory) implements ResultFiles {
 
     @Override
     public void delete(String file) throws IOException {
-        Files.deleteIfExists(directory.resolve(file));
+        OpenFiles.delete(pathOf(file));
     }
 
     @Override
     public boolean deleteIfEmpty(String folder) throws IOException {
         try {
-            if (isFolder(directory.resolve(folder))) {
+            if (isFolder(pathOf(folder))) {
                 delete(folder);
             }
             return true;
@@ -145,15 +148,29 @@ record DiskResults(Path directory) implements ResultFiles {
 
     @Override
     public boolean rename(String folder, String other) throws IOException {
-        if (!Files.notExists(directory.resolve(other), LinkOption.NOFOLLOW_LINKS)) {
+        if (!Files.notExists(pathOf(other), LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
-        Files.move(directory.resolve(folder), directory.resolve(other));
+        OpenFiles.move(pathOf(folder), pathOf(other));
         return true;
     }
 
-    private Path folderOf(String file) {
-        return directory.resolve(file).resolveSibling("");
+    /** Of two graphs whose names differ only in letter case, the one that loses the race for the folder gets another at the second try. */
+    private void makeFolderOf(String file) throws IOException {
+        DurableFiles.makeFolder(folderOf(file));
+        DurableFiles.makeFolder(folderOf(file));
+    }
+
+    private Path folderOf(String file) throws IOException {
+        return pathOf(file).resolveSibling("");
+    }
+
+    /** The first name is that of a graph, which the file system may forbid or confuse with another. */
+    private Path pathOf(String relative) throws IOException {
+        int slash = relative.indexOf('/');
+        return slash < 0
+                ? FileNames.entryFor(directory, relative)
+                : FileNames.entryFor(directory, relative.substring(0, slash)).resolve(relative.substring(slash + 1));
     }
 
     /** Asked for every graph, and mostly of nothing: with an option the JDK would throw and catch two exceptions for that. */

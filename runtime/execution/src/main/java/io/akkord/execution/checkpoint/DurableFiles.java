@@ -1,5 +1,6 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.UUID;
@@ -24,7 +24,7 @@ public final class DurableFiles {
     /** How a file that is whole comes to its name. */
     interface Naming {
         /** Replaces what has the name. */
-        Naming REPLACE = (file, name) -> Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
+        Naming REPLACE = OpenFiles::move;
 
         /** Fails with {@link FileAlreadyExistsException} if something has it. */
         Naming FIRST = (file, name) -> {
@@ -80,7 +80,7 @@ public final class DurableFiles {
             beforeNaming.run();
             naming.give(temporary, folder.resolve(name));
         } finally {
-            Files.deleteIfExists(temporary);
+            OpenFiles.delete(temporary);
         }
         sync(folder);
     }
@@ -109,7 +109,7 @@ public final class DurableFiles {
         }
         try (Stream<Path> files = Files.walk(tree)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
+                OpenFiles.delete(file);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.CodePart;
@@ -9,7 +10,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +163,7 @@ public final class CodeStore implements SharedCode {
             return false;
         }
         Fsync.file(written);
-        Files.move(written, file(hash), StandardCopyOption.ATOMIC_MOVE);
+        OpenFiles.move(written, file(hash));
         Fsync.folder(directory);
         return true;
     }

@@ -245,11 +245,14 @@ public final class ExecutingFile implements AutoCloseable {
         if (file == null || channel == null) {
             return;
         }
-        try (FileClaim held = claim;
-                channel) {
+        // Windows deletes no file that is still mapped. Readers ignore it without its magic number, and delete it
+        // later.
+        memory.putInt(0, 0);
+        try (FileClaim held = claim) {
+            channel.close();
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            log.warn("{} cannot be deleted: {}", file, e.toString());
+            log.debug("{} cannot be deleted yet: {}", file, e.toString());
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +74,19 @@ public final class ExecutingFiles {
     /** Synchronized, so that a reader does not take the claim of another reader for a living worker. */
     private static synchronized Optional<WorkerDeath> read(Path file, Predicate<ByteBuffer> wanted) {
         try (FileClaim claim = FileClaim.tryClaim(file)) {
-            return claim == null ? Optional.empty() : readClaimed(file, wanted);
+            ByteBuffer bytes = claim == null ? null : contentIfFree(file);
+            if (bytes == null) {
+                return Optional.empty();
+            }
+            if (Files.getLastModifiedTime(file)
+                    .toInstant()
+                    .isBefore(Instant.now().minus(KEPT))) {
+                // On Windows this fails while the file is open or mapped, and a later reader tries again.
+                file.toFile().delete();
+            }
+            return isWhole(bytes) && wanted.test(bytes)
+                    ? Optional.of(death(ExecutingLayout.workerOf(file), bytes))
+                    : Optional.empty();
         } catch (NoSuchFileException e) {
             // The worker stopped normally and removed its file in the meantime.
             return Optional.empty();
@@ -83,21 +96,15 @@ public final class ExecutingFiles {
         }
     }
 
-    private static Optional<WorkerDeath> readClaimed(Path file, Predicate<ByteBuffer> wanted) throws IOException {
+    private static @Nullable ByteBuffer contentIfFree(Path file) throws IOException {
         try (FileChannel channel = new RandomAccessFile(file.toFile(), "rw").getChannel();
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
-                return Optional.empty();
+                return null;
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) channel.size()).order(ExecutingLayout.ORDER);
             channel.read(bytes, 0);
-            Instant written = Files.getLastModifiedTime(file).toInstant();
-            if (written.isBefore(Instant.now().minus(KEPT))) {
-                Files.delete(file);
-            }
-            return isWhole(bytes) && wanted.test(bytes)
-                    ? Optional.of(death(ExecutingLayout.workerOf(file), bytes))
-                    : Optional.empty();
+            return bytes;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedParts;
 import io.akkord.execution.value.encoded.EncodedSource;
@@ -13,7 +14,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,7 +50,7 @@ record SpillFile(Shared shared, long start, ValueCodec.Digest digest) {
                     digests.add(content.writeTo(stream));
                 }
             }
-            Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
+            OpenFiles.move(unfinished, finished);
             return within(finished, digests);
         } catch (IOException | RuntimeException e) {
             Files.deleteIfExists(unfinished);

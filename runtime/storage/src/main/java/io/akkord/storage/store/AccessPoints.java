@@ -19,10 +19,16 @@ public final class AccessPoints {
         static final Path TEMPORARY =
                 Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         static final Pattern TEMPORARY_FOLDER = Pattern.compile("(?<!\\S)(?:/private)?"
-                + Pattern.quote(TEMPORARY.toString())
+                + spellings(TEMPORARY)
                 + "[/\\\\][^/\\\\\\s]+(?:[/\\\\][\\w-]*\\d{12}(?![^/\\\\\\s]))*([/\\\\])?");
         static final Pattern RANDOM_NAME = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
                 + "|(?<![0-9a-z])(?:[0-9a-f]{8}){2,}(?![0-9a-z])|(?<!\\d)[1-9]\\d{11,}|" + STREAM_ID);
+
+        private static String spellings(Path directory) {
+            Location location = Location.of(directory);
+            return "(?:" + Pattern.quote(directory.toString()) + "|" + Pattern.quote(location.url()) + "|"
+                    + Pattern.quote(location.path()) + ")";
+        }
     }
 
     private AccessPoints() {}
@@ -40,6 +46,7 @@ public final class AccessPoints {
     /** Leaves out the directories around a test's files, because their number differs between machines. */
     static <T> T lookUp(Location local, Retries.Call<T> call) throws IOException {
         return Surroundings.ofThisThread() == null
+                        || !local.canExist()
                         || Varying.TEMPORARY.startsWith(local.toPath().resolveSibling(""))
                 ? call.call()
                 : access(false, "looking up", local, call);

@@ -1,6 +1,9 @@
 package io.akkord.storage.store;
 
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.os.FileNames;
+import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,10 +21,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class LocalStore implements RenamingStore {
     }
 
     private static Optional<Entry> entryAt(Location location) throws IOException {
+        if (!location.canExist()) {
+            return Optional.empty();
+        }
         BasicFileAttributes found;
         try {
             found = Files.readAttributes(location.toPath(), BasicFileAttributes.class);
@@ -64,10 +68,13 @@ public final class LocalStore implements RenamingStore {
     }
 
     private static List<Entry> entriesIn(Location folder) throws IOException {
+        if (!folder.canExist()) {
+            return List.of();
+        }
         List<Entry> children = new ArrayList<>();
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder.toPath())) {
             for (Path path : paths) {
-                Location child = Location.of(path);
+                Location child = folder.child(String.valueOf(path.getFileName()));
                 // A link to nothing is an error for who wants it, not a file less.
                 children.add(entryAt(child).orElseGet(() -> Entry.file(child, -1, "")));
             }
@@ -98,14 +105,14 @@ public final class LocalStore implements RenamingStore {
 
     @Override
     public boolean write(Location named, Bytes bytes, boolean replace) throws IOException {
+        FileNames.requireCreatable(named.path());
         Location file = replace ? behindLinks(named) : named;
         Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
         makeFolders(file.parent());
         Path draft = file.toPath().resolveSibling("." + Surroundings.uniqueId() + ".tmp");
         try {
             if (kept.isPresent()) {
-                Files.createFile(
-                        draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                OwnerOnly.file(draft).close();
             }
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(draft), 1 << 16)) {
                 bytes.writeTo(out);
@@ -121,7 +128,7 @@ public final class LocalStore implements RenamingStore {
             throw draft.toString().equals(e.getFile()) ? denied(file, "write", e) : e;
         } finally {
             if (Files.exists(draft)) {
-                AccessPoints.write("deleting the draft of", file, () -> Files.deleteIfExists(draft));
+                AccessPoints.write("deleting the draft of", file, () -> OpenFiles.delete(draft));
             }
         }
     }
@@ -142,6 +149,7 @@ public final class LocalStore implements RenamingStore {
 
     /** Moves a file in one step. It takes the permissions of the file that it replaces. */
     public void move(Location from, Location to) throws IOException {
+        FileNames.requireCreatable(to.path());
         makeFolders(to.parent());
         Optional<Permissions> kept = permissions(to);
         if (kept.isPresent() && Files.isRegularFile(to.toPath())) {
@@ -151,21 +159,18 @@ public final class LocalStore implements RenamingStore {
     }
 
     private static void moveAtomically(Location from, Location to) throws IOException {
-        AccessPoints.write(
-                AccessPoints.renaming(from),
-                to,
-                () -> Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE));
+        AccessPoints.write(AccessPoints.renaming(from), to, () -> OpenFiles.move(from.toPath(), to.toPath()));
     }
 
     private static boolean publish(Path draft, Path file, boolean replace) throws IOException {
         if (replace) {
             makeNewer(draft, file);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            OpenFiles.move(draft, file);
             return true;
         }
         try {
             Files.createLink(file, draft);
-            Files.deleteIfExists(draft);
+            OpenFiles.delete(draft);
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
@@ -188,11 +193,12 @@ public final class LocalStore implements RenamingStore {
                 delete(child.location());
             }
         }
-        AccessPoints.write("deleting", location, () -> Files.deleteIfExists(location.toPath()));
+        AccessPoints.write("deleting", location, () -> OpenFiles.delete(location.toPath()));
     }
 
     @Override
     public void makeFolders(Location folder) throws IOException {
+        FileNames.requireCreatable(folder.path());
         try {
             if (!Files.isDirectory(folder.toPath())) {
                 AccessPoints.write("creating", folder, () -> Files.createDirectories(folder.toPath()));
@@ -200,10 +206,25 @@ public final class LocalStore implements RenamingStore {
         } catch (AccessDeniedException e) {
             throw denied(folder, "create", e);
         }
+        requireOwnPartition(folder);
+    }
+
+    /** Readers take a value from the name of such a folder, so its files would silently get the other spelling. */
+    private static void requireOwnPartition(Location folder) throws IOException {
+        for (Location each = folder; each.name().contains("="); each = each.parent()) {
+            if (FileNames.isAlias(each.toPath())) {
+                throw new FileSystemException(
+                        each.toString(),
+                        null,
+                        "differs from another partition only in letter case, which this file system ignores; write the"
+                                + " values in one case, or choose another file system");
+            }
+        }
     }
 
     @Override
     public void rename(Location from, Location to) throws IOException {
+        FileNames.requireCreatable(to.path());
         if (Files.exists(to.toPath(), LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(to.toString());
         }
@@ -260,9 +281,11 @@ public final class LocalStore implements RenamingStore {
         if (!location.isLocal()) {
             return location;
         }
-        return Files.exists(location.toPath(), LinkOption.NOFOLLOW_LINKS)
-                ? Location.of(location.toPath().toRealPath())
-                : real(location.parent()).resolve(location.name());
+        if (location.canExist() && Files.exists(location.toPath(), LinkOption.NOFOLLOW_LINKS)) {
+            return Location.of(location.toPath().toRealPath());
+        }
+        // On Windows, even the root may be missing.
+        return location.path().isEmpty() ? location : real(location.parent()).resolve(location.name());
     }
 
     private static IOException denied(Location location, String right, IOException cause) {

@@ -3,6 +3,8 @@ package io.akkord.storage.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.os.FileNames;
+import io.akkord.api.internal.os.LocalPath;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -15,6 +17,7 @@ import java.util.regex.Pattern;
 /**
  * A URL or path in the one form that is both checked and used, so that no store reads it differently than the guard.
  *
+ * @param authority a bucket or a host; for a local file, the drive or share on Windows
  * @param path empty for the root, else names with a slash before each. No name is {@code .} or {@code ..}, and only in buckets
  *     and on the web may one be empty. It is percent-encoded only on the web
  * @param query on the web what follows the path: a last slash, the question mark and its text
@@ -41,16 +44,21 @@ public record Location(String scheme, String authority, String path, String quer
             if (host != null && !host.isEmpty() && !host.equals("localhost")) {
                 throw new IllegalArgumentException(url + " names the host '" + host + "': write file:///folder/name");
             }
-            return of(Path.of(decoded(file.group(2))));
+            return local(decoded(file.group(2)));
         }
         Matcher remote = URL.matcher(url);
         return remote.matches()
                 ? remote(remote.group(1).toLowerCase(Locale.ROOT), remote.group(2), remote.group(3))
-                : of(Path.of(url));
+                : local(url);
     }
 
     public static Location of(Path file) {
-        return new Location("file", "", normal(file.toAbsolutePath().toString(), false), "");
+        return local(file.toAbsolutePath().toString());
+    }
+
+    private static Location local(String given) {
+        LocalPath absolute = LocalPath.of(given);
+        return new Location("file", absolute.root(), normal(absolute.names(), false), "");
     }
 
     private static Location remote(String scheme, String authority, String rest) {
@@ -107,7 +115,12 @@ public record Location(String scheme, String authority, String path, String quer
     }
 
     public Path toPath() {
-        return Path.of(path.isEmpty() ? "/" : path);
+        return Path.of(url());
+    }
+
+    /** Returns false for a local path that the operating system cannot look up, such as a pattern on Windows. */
+    public boolean canExist() {
+        return !isLocal() || FileNames.canExist(path);
     }
 
     public String name() {
@@ -134,7 +147,8 @@ public record Location(String scheme, String authority, String path, String quer
     }
 
     public Location resolve(String relative) {
-        return withPath(path + (relative.startsWith("/") ? "" : "/") + relative);
+        String names = isLocal() ? LocalPath.withSlashes(relative) : relative;
+        return withPath(path + (names.startsWith("/") ? "" : "/") + names);
     }
 
     public Location withPath(String other) {
@@ -153,9 +167,9 @@ public record Location(String scheme, String authority, String path, String quer
         return below.path.substring(path.length() + 1);
     }
 
-    /** For local files the plain path. */
+    /** For local files the plain path, which has slashes on Windows too. */
     public String url() {
-        return isLocal() ? toPath().toString() : scheme + "://" + authority + path + query;
+        return isLocal() ? new LocalPath(authority, path).toString() : scheme + "://" + authority + path + query;
     }
 
     /** For messages: without the query, which may hold a signature. */

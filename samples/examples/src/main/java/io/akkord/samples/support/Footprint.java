@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.os.Procfs;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public record Footprint(long peakResident, long written, long spilled) {
     }
 
     private static long figure(long pid, String file, String name) throws IOException {
-        Path path = Path.of("/proc/" + pid, file);
+        Path path = Procfs.of(pid, file);
         return Files.isReadable(path)
                 ? Files.readAllLines(path).stream()
                         .filter(line -> line.startsWith(name))

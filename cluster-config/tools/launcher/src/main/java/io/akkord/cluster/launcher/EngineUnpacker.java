@@ -1,5 +1,6 @@
 package io.akkord.cluster.launcher;
 
+import io.akkord.api.internal.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ public final class EngineUnpacker {
     private static String platform() {
         String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         String processor = System.getProperty("os.arch", "");
-        return (system.startsWith("mac") ? "macos" : system) + "_"
+        return (OperatingSystem.IS_MAC ? "macos" : OperatingSystem.IS_WINDOWS ? "windows" : system) + "_"
                 + processor.replace("x86_64", "amd64").replace("aarch64", "arm64");
     }
 }

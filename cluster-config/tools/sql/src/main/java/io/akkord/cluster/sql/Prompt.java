@@ -1,9 +1,10 @@
 package io.akkord.cluster.sql;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.os.OperatingSystem;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.tls.OwnerOnly;
 import io.akkord.table.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOError;
@@ -68,7 +69,10 @@ final class Prompt {
                 .systemOutput(TerminalBuilder.SystemOutput.SysErrOrSysOut)
                 .dumb(true)
                 .build()) {
-            Path history = Path.of(System.getProperty("user.home"), ".config", "akkord", "sql-history");
+            Path history = OperatingSystem.home()
+                    .map(home -> home.resolve(".config/akkord"))
+                    .orElse(Path.of(".akkord"))
+                    .resolve("sql-history");
             new Prompt(interpreter, terminal, keyboard, history).run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.api.internal.os.StandardDevices;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;

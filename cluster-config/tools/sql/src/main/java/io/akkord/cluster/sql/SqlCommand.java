@@ -1,6 +1,7 @@
 package io.akkord.cluster.sql;
 
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.os.StandardDevices;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.table.SqlScript;

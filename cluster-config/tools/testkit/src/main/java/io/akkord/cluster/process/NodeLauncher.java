@@ -1,9 +1,12 @@
 package io.akkord.cluster.process;
 
+import com.typesafe.config.ConfigFactory;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.cluster.node.FileTrees;
 import io.akkord.cluster.process.Ground.Seat;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.SettingsReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -86,6 +89,10 @@ final class NodeLauncher {
                 new ArrayList<>(List.of("--role", role, "--host", seat.address().host()));
         all.addAll(arguments);
         all.addAll(List.of("--directory", plan.directory().toString()));
+        if (OperatingSystem.home().isEmpty()) {
+            // The nodes would look in their own directory, and this process in another.
+            all.addAll(List.of("--set", "akkord.secret-file=" + SettingsReader.secretFile(ConfigFactory.load())));
+        }
         plan.profiles().forEach(profile -> all.addAll(List.of("--profile", profile)));
         plan.conf().forEach(file -> all.addAll(List.of("--conf", file.toString())));
         Stream.concat(plan.settings().stream(), seat.settings().stream())

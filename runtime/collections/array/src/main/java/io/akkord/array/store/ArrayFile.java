@@ -1,5 +1,6 @@
 package io.akkord.array.store;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
 import io.akkord.storage.store.LocalAccess;
@@ -117,7 +118,7 @@ public record ArrayFile(String url) {
 
     /** In a URL two dots take back the name before them; in a path they lead out of where a link has led. */
     private String located() {
-        return path().filter(path -> url.contains("/.."))
+        return path().filter(path -> LocalPath.withSlashes(url).contains("/.."))
                 .map(path -> real(path.resolveSibling(""))
                         .resolve(path.getFileName())
                         .toString())

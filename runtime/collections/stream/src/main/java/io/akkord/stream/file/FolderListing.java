@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -9,12 +10,10 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists the files of a {@link Folder}. */
@@ -29,7 +29,7 @@ final class FolderListing {
 
     private final Storage storage = Storage.guarded();
     private final String root;
-    private final PathMatcher pattern;
+    private final Predicate<String> pattern;
     private final boolean matchesPaths;
     private final int depth;
     private final List<String> excluded;
@@ -46,7 +46,7 @@ final class FolderListing {
                 .toList();
         String relative = glob.startsWith("/") ? glob.substring(1) : glob;
         this.root = root;
-        this.pattern = FileSystems.getDefault().getPathMatcher("glob:" + relative);
+        this.pattern = LocalPath.glob(relative);
         this.matchesPaths = glob.contains("/");
         int reach = matchesPaths && !glob.contains("**") ? relative.split("/").length : Integer.MAX_VALUE;
         this.depth = descends ? reach : 1;
@@ -142,6 +142,6 @@ final class FolderListing {
     }
 
     private boolean matches(String name) {
-        return pattern.matches(Path.of(matchesPaths ? name : name.substring(name.lastIndexOf('/') + 1)));
+        return pattern.test(matchesPaths ? name : name.substring(name.lastIndexOf('/') + 1));
     }
 }

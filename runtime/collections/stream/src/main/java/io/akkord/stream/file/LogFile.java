@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Compression;
@@ -62,7 +63,10 @@ final class LogFile {
         String inode = key.substring(key.lastIndexOf('=') + 1).replace(")", "");
         Stamp stamp = new Stamp(found.size(), found.lastModifiedTime().toString(), inode);
         return new LogFile(
-                name, path.toString(), stamp, found.lastModifiedTime().toInstant());
+                name,
+                LocalPath.withSlashes(path.toString()),
+                stamp,
+                found.lastModifiedTime().toInstant());
     }
 
     static LogFile remote(String name, StoredFile file) {

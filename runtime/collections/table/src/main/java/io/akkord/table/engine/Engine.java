@@ -60,7 +60,7 @@ final class Engine implements AutoCloseable {
     /** @param setup statements that run before it is locked; it reaches no file but where they allow it */
     static Engine start(TaskEnvironment environment, MemoryBudget budget, String setup) throws SQLException {
         Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
-        NativeLibrary.load();
+        NativeLibrary.load(environment.scratch());
         Engine engine = open(temporary, budget);
         try {
             engine.execute(

@@ -1,51 +1,88 @@
 package io.akkord.table.engine;
 
+import io.akkord.api.internal.os.NativeCode;
+import io.akkord.api.internal.os.OperatingSystem;
+import io.akkord.api.internal.os.Procfs;
+import io.akkord.api.scratch.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * DuckDB's driver unpacks its library, 70 MB, to a new temporary file in each process, and deletes that only at an orderly end. Linux
- * says which file it is, and lets it be deleted while it is loaded: so a killed worker leaves none.
+ * Loads DuckDB's native library. Its driver unpacks these 70 MB to a new temporary file in each process, and deletes that only at an
+ * orderly end, or on Windows never. On Linux the file is therefore deleted once it is loaded. On other systems, and where the
+ * temporary directory forbids programs, the library goes into a scratch folder, which a later process deletes.
  */
 final class NativeLibrary {
+
     private static final Pattern UNPACKED = Pattern.compile("/.*libduckdb_java\\d+\\.so$", Pattern.MULTILINE);
 
     private static boolean loaded;
 
+    /** Holds the lock that tells other processes that the folder is in use. */
+    private static @Nullable ScratchFolder folder;
+
     private NativeLibrary() {}
 
-    static synchronized void load() throws SQLException {
+    /** @param scratch is tried if the temporary directory is of no use */
+    static synchronized void load(Path scratch) throws SQLException {
         if (loaded) {
             return;
         }
         // An interrupt would end the unpacking, and a class that has failed to load does so for good.
         try {
-            CompletableFuture.runAsync(NativeLibrary::unpack, work -> new Thread(work, "akkord-engine-load").start())
+            CompletableFuture.runAsync(() -> unpack(scratch), work -> new Thread(work, "akkord-engine-load").start())
                     .join();
         } catch (CompletionException e) {
             throw new SQLException(
                     "DuckDB cannot be loaded on " + System.getProperty("os.name") + " " + System.getProperty("os.arch")
-                            + "; workers need org.duckdb:duckdb_jdbc, and a java.io.tmpdir where programs may be written and run",
+                            + "; workers need org.duckdb:duckdb_jdbc, and a java.io.tmpdir or akkord.directory where"
+                            + " programs may be written and run",
                     e.getCause());
         }
         loaded = true;
     }
 
-    private static void unpack() {
+    private static void unpack(Path scratch) {
         try {
+            if (DriverRedirect.isBundled()) {
+                choosePlace(scratch);
+            }
             Class.forName("org.duckdb.DuckDBNative");
-            Matcher mapped = UNPACKED.matcher(Files.readString(Path.of("/proc/self/maps")));
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new CompletionException(e);
+        }
+        deleteDriversCopy();
+    }
+
+    private static void choosePlace(Path scratch) throws IOException, IllegalAccessException {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir", ""));
+        if (!OperatingSystem.IS_WINDOWS && !OperatingSystem.IS_MAC && NativeCode.canLoadFrom(temporary)) {
+            return;
+        }
+        List<Path> places = List.of(temporary, scratch, Path.of(".akkord"), Path.of("."));
+        Path place = places.stream()
+                .filter(NativeCode::canLoadFrom)
+                .findFirst()
+                .orElseThrow(() -> new IOException("none of " + places + " is writable and allows programs"));
+        ScratchFolder own = new ScratchFolder(place);
+        folder = own;
+        DriverRedirect.unpackInto(own.path());
+    }
+
+    private static void deleteDriversCopy() {
+        try {
+            Matcher mapped = UNPACKED.matcher(Procfs.mappings());
             if (mapped.find()) {
                 Files.delete(Path.of(mapped.group()));
             }
-        } catch (ClassNotFoundException e) {
-            throw new CompletionException(e);
         } catch (IOException notLinux) {
             // It is left to the driver.
         }

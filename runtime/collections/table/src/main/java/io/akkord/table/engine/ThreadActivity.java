@@ -1,12 +1,12 @@
 package io.akkord.table.engine;
 
+import io.akkord.api.internal.os.Procfs;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class ThreadActivity {
 
     private static @Nullable File ownFolder() {
         try {
-            return Path.of("/proc/thread-self").toRealPath().toFile();
+            return Procfs.currentThread();
         } catch (IOException notLinux) {
             return null;
         }
@@ -50,9 +50,7 @@ final class ThreadActivity {
     }
 
     private static Stream<File> ioThreads() {
-        return Stream.ofNullable(new File("/proc/self/task").listFiles())
-                .flatMap(Stream::of)
-                .filter(thread -> read(thread, "comm").strip().equals(IO_THREAD));
+        return Procfs.threads().filter(thread -> read(thread, "comm").strip().equals(IO_THREAD));
     }
 
     /**

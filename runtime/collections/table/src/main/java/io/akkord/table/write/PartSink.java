@@ -1,5 +1,9 @@
 package io.akkord.table.write;
 
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.os.FileNames;
+import io.akkord.api.internal.os.LocalPath;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.OutputFolder.Part;
 import io.akkord.table.engine.Sink;
@@ -8,7 +12,6 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.source.file.RecordedKeyTypes;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +28,10 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
     public List<Part> take(Workspace workspace, String select, List<Column> columns, int partition)
             throws SQLException, IOException {
         Path written = workspace.newFile("");
-        if (workspace.produced(Copy.ofParts(format, keys, columns).run(workspace, select, columns, written)) == 0) {
+        boolean marksKeys = !keys.isEmpty()
+                && FileNames.ignoresCase(TaskEnvironment.current().scratch());
+        String rows = marksKeys ? MarkedKeys.select(select, columns, keys) : select;
+        if (workspace.produced(Copy.ofParts(format, keys, columns).run(workspace, rows, columns, written)) == 0) {
             return List.of();
         }
         if (keys.isEmpty()) {
@@ -39,8 +45,9 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         List<Part> parts = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(written)) {
             for (Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
-                String values = written.relativize(file.getParent()).toString().replace(File.separatorChar, '/');
-                parts.add(part(escaped(values + "/") + nameOf(partition) + "-" + parts.size() + types, file, inFiles));
+                String found = LocalPath.withSlashes(written.relativize(file.getParent()) + "/");
+                String values = marksKeys ? MarkedKeys.unmarked(found) : found;
+                parts.add(part(escaped(values) + nameOf(partition) + "-" + parts.size() + types, file, inFiles));
             }
         }
         return List.copyOf(parts);
@@ -59,11 +66,11 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         }
     }
 
-    /** Unless they are escaped, readers take the word NULL for no value, and leave out folders with hidden names. */
+    /** Unless they are escaped, readers take the word NULL for no value, and leave out folders with hidden names. Windows drops a last dot. */
     private static String escaped(String folders) {
         return folders.replaceAll("=N(?=(?i:ULL)/)", "=%4E")
                 .replaceAll("=n(?=(?i:ull)/)", "=%6E")
-                .replaceAll("(?<=^|/)\\.|\\.(?=crc/)", "%2E");
+                .replaceAll("(?<=^|/)\\.|\\.(?=crc/)" + (OperatingSystem.IS_WINDOWS ? "|\\.(?=/)" : ""), "%2E");
     }
 
     private static String nameOf(int partition) {

@@ -1,5 +1,6 @@
 package io.akkord.samples.bench.cluster;
 
+import io.akkord.api.internal.os.Procfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ record ProcessUsage(List<Long> pids) {
     /** The established TCP connections. One between two of these processes counts at both ends. */
     double connections() throws IOException {
         Set<String> established = new HashSet<>();
-        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+        long self = ProcessHandle.current().pid();
+        for (Path table : List.of(Procfs.of(self, "net/tcp"), Procfs.of(self, "net/tcp6"))) {
             for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
                 String[] columns = line.strip().split(" +", -1);
                 if (columns[STATE_COLUMN].equals(ESTABLISHED)) {
@@ -57,7 +59,7 @@ record ProcessUsage(List<Long> pids) {
     private double count(String folder, Predicate<Path> counts) {
         long sum = 0;
         for (long pid : pids) {
-            try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), folder))) {
+            try (Stream<Path> entries = Files.list(Procfs.of(pid, folder))) {
                 sum += entries.filter(counts).count();
             } catch (IOException notLinux) {
                 return Double.NaN;

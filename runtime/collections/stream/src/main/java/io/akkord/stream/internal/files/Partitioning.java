@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.stream.value.StreamException;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -77,7 +78,7 @@ public record Partitioning(Optional<Time> time, List<Key> keys) {
         return folder.toString();
     }
 
-    /** Readers take the text NULL for no value, and skip names that end in {@code .crc}. */
+    /** Readers take the text NULL for no value, and skip names that end in {@code .crc}. Windows drops a last dot. */
     private static String escaped(@Nullable Object given) {
         Object value = given instanceof Optional<?> optional ? optional.orElse(null) : given;
         if (value == null) {
@@ -87,6 +88,9 @@ public record Partitioning(Optional<Time> time, List<Key> keys) {
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace(".crc", "%2Ecrc");
+        if (OperatingSystem.IS_WINDOWS) {
+            text = text.replaceFirst("\\.$", "%2E");
+        }
         return text.equalsIgnoreCase("NULL") ? "%%%X".formatted((int) text.charAt(0)) + text.substring(1) : text;
     }
 }

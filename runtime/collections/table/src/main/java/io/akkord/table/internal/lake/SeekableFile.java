@@ -24,7 +24,7 @@ public final class SeekableFile extends InputStream {
 
     /** Returns the URL for a path in a table's metadata. Hadoop writes local paths as {@code file:/a b}, without escapes. */
     public static String urlOf(String recordedPath) {
-        return recordedPath.replaceFirst("^file:(//(localhost)?)?(?=/)", "");
+        return recordedPath.replaceFirst("^file:(//(localhost)?)?(/(?=[a-zA-Z]:/)|(?=/))", "");
     }
 
     public long position() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.api.internal.os.LocalPath;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
@@ -102,7 +103,7 @@ final class FileFinder {
                     table,
                     text.find(location(table), parts, false),
                     formatOf(pattern).source(List.of(pattern), virtual.addTo(List.of(), table)),
-                    alias(name));
+                    alias(LocalPath.withSlashes(name)));
         }
     }
 
@@ -162,7 +163,7 @@ final class FileFinder {
     }
 
     private String absolute(String pattern) {
-        return ABSOLUTE.matcher(pattern).lookingAt() ? pattern : directory + "/" + pattern;
+        return ABSOLUTE.matcher(LocalPath.withSlashes(pattern)).lookingAt() ? pattern : directory + "/" + pattern;
     }
 
     /** As DuckDB has it: a pattern is its own name, a file has that up to its first dot. */

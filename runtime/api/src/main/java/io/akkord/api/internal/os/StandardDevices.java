@@ -1,22 +1,22 @@
-package io.akkord.cluster.sql;
+package io.akkord.api.internal.os;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Tells of each standard stream whether a person is at it. {@link System#console} knows only whether one is at both. */
-final class StandardDevices {
+public final class StandardDevices {
 
     private static final int TYPE = 0xf000;
     private static final int CHARACTER_DEVICE = 0x2000;
 
     private StandardDevices() {}
 
-    static boolean isInputATerminal() {
+    public static boolean isInputATerminal() {
         return isTerminal(Path.of("/dev/stdin"));
     }
 
-    static boolean isOutputATerminal() {
+    public static boolean isOutputATerminal() {
         return isTerminal(Path.of("/dev/stdout"));
     }
 
