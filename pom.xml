@@ -122,9 +122,17 @@
     <zstd-jni.version>1.5.7-17</zstd-jni.version>
     <woodstox.version>7.3.0</woodstox.version>
     <rocksdb.version>10.1.3</rocksdb.version>
-    <!-- Set by the profiles of platforms below. -->
-    <native.platform>linux-x86_64</native.platform>
-    <pytorch.platform>${native.platform}</pytorch.platform>
+    <!-- The classifiers of the native libraries that a program receives. The profile one-platform makes them all the same. -->
+    <native.linux-x86_64>linux-x86_64</native.linux-x86_64>
+    <native.linux-arm64>linux-arm64</native.linux-arm64>
+    <native.macosx-arm64>macosx-arm64</native.macosx-arm64>
+    <native.macosx-x86_64>macosx-x86_64</native.macosx-x86_64>
+    <native.windows-x86_64>windows-x86_64</native.windows-x86_64>
+    <libtorch.linux-x86_64>linux-x86_64</libtorch.linux-x86_64>
+    <libtorch.macosx-arm64>macosx-arm64</libtorch.macosx-arm64>
+    <libtorch.macosx-x86_64>macosx-x86_64</libtorch.macosx-x86_64>
+    <libtorch.windows-x86_64>windows-x86_64</libtorch.windows-x86_64>
+    <!-- Set by the profiles of platforms below. Only the launcher and tests receive the native library of OpenDAL. -->
     <opendal.platform>linux-x86_64</opendal.platform>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The starter is compiled with the older one, and runs with both. -->
@@ -382,12 +390,6 @@
       </dependency>
       <dependency>
         <groupId>org.bytedeco</groupId>
-        <artifactId>openblas</artifactId>
-        <version>${openblas.version}</version>
-        <classifier>${native.platform}</classifier>
-      </dependency>
-      <dependency>
-        <groupId>org.bytedeco</groupId>
         <artifactId>opencv</artifactId>
         <version>${opencv.version}</version>
         <exclusions>
@@ -403,38 +405,8 @@
       </dependency>
       <dependency>
         <groupId>org.bytedeco</groupId>
-        <artifactId>opencv</artifactId>
-        <version>${opencv.version}</version>
-        <classifier>${native.platform}</classifier>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.bytedeco</groupId>
-        <artifactId>javacpp</artifactId>
-        <version>${javacpp.version}</version>
-        <classifier>${native.platform}</classifier>
-      </dependency>
-      <dependency>
-        <groupId>org.bytedeco</groupId>
         <artifactId>pytorch</artifactId>
         <version>${pytorch.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.bytedeco</groupId>
-        <artifactId>pytorch</artifactId>
-        <version>${pytorch.version}</version>
-        <classifier>${pytorch.platform}</classifier>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -802,59 +774,162 @@
   </build>
 
   <profiles>
-    <!-- Which build of the PostgreSQL server tests and samples start, and of the native kernels; without a match, the one for Linux on x86-64. -->
+    <!-- The property native.platform selects the native libraries of one platform, by its name or as "host". It is set in
+         .mvn/maven.config, which a program that depends on Akkord does not read. Every profile that looks at the operating system
+         must also require this property (ADR 91). Linux on ARM has no libtorch. Of two active profiles, the later one wins. -->
     <profile>
-      <id>postgresql-linux-arm</id>
+      <id>one-platform</id>
       <activation>
+        <property>
+          <name>native.platform</name>
+        </property>
+      </activation>
+      <properties>
+        <native.classifier>${native.platform}</native.classifier>
+        <libtorch.classifier>${native.classifier}</libtorch.classifier>
+        <native.linux-x86_64>${native.classifier}</native.linux-x86_64>
+        <native.linux-arm64>${native.classifier}</native.linux-arm64>
+        <native.macosx-arm64>${native.classifier}</native.macosx-arm64>
+        <native.macosx-x86_64>${native.classifier}</native.macosx-x86_64>
+        <native.windows-x86_64>${native.classifier}</native.windows-x86_64>
+        <libtorch.linux-x86_64>${libtorch.classifier}</libtorch.linux-x86_64>
+        <libtorch.macosx-arm64>${libtorch.classifier}</libtorch.macosx-arm64>
+        <libtorch.macosx-x86_64>${libtorch.classifier}</libtorch.macosx-x86_64>
+        <libtorch.windows-x86_64>${libtorch.classifier}</libtorch.windows-x86_64>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux-arm64</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>linux-arm64</value>
+        </property>
+      </activation>
+      <properties>
+        <libtorch.classifier/>
+        <opendal.platform>linux-aarch_64</opendal.platform>
+        <postgresql-server.platform>linux-arm64v8</postgresql-server.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>macosx-arm64</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>macosx-arm64</value>
+        </property>
+      </activation>
+      <properties>
+        <opendal.platform>osx-aarch_64</opendal.platform>
+        <postgresql-server.platform>darwin-arm64v8</postgresql-server.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>macosx-x86_64</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>macosx-x86_64</value>
+        </property>
+      </activation>
+      <properties>
+        <opendal.platform>osx-x86_64</opendal.platform>
+        <postgresql-server.platform>darwin-amd64</postgresql-server.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>windows-x86_64</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>windows-x86_64</value>
+        </property>
+      </activation>
+      <properties>
+        <opendal.platform>windows-x86_64</opendal.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>host</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
+      </activation>
+      <properties>
+        <native.classifier>linux-x86_64</native.classifier>
+      </properties>
+    </profile>
+    <profile>
+      <id>host-linux-arm64</id>
+      <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
         <os>
           <name>linux</name>
           <arch>aarch64</arch>
         </os>
       </activation>
       <properties>
-        <postgresql-server.platform>linux-arm64v8</postgresql-server.platform>
-        <native.platform>linux-arm64</native.platform>
+        <native.classifier>linux-arm64</native.classifier>
+        <libtorch.classifier/>
         <opendal.platform>linux-aarch_64</opendal.platform>
+        <postgresql-server.platform>linux-arm64v8</postgresql-server.platform>
       </properties>
     </profile>
     <profile>
-      <id>postgresql-mac-arm</id>
+      <id>host-macosx-arm64</id>
       <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
         <os>
           <family>mac</family>
           <arch>aarch64</arch>
         </os>
       </activation>
       <properties>
-        <postgresql-server.platform>darwin-arm64v8</postgresql-server.platform>
-        <native.platform>macosx-arm64</native.platform>
+        <native.classifier>macosx-arm64</native.classifier>
         <opendal.platform>osx-aarch_64</opendal.platform>
+        <postgresql-server.platform>darwin-arm64v8</postgresql-server.platform>
       </properties>
     </profile>
     <profile>
-      <id>postgresql-mac-intel</id>
+      <id>host-macosx-x86_64</id>
       <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
         <os>
           <family>mac</family>
           <arch>x86_64</arch>
         </os>
       </activation>
       <properties>
-        <postgresql-server.platform>darwin-amd64</postgresql-server.platform>
-        <native.platform>macosx-x86_64</native.platform>
+        <native.classifier>macosx-x86_64</native.classifier>
         <opendal.platform>osx-x86_64</opendal.platform>
+        <postgresql-server.platform>darwin-amd64</postgresql-server.platform>
       </properties>
     </profile>
     <profile>
-      <id>windows</id>
+      <id>host-windows-x86_64</id>
       <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
         <os>
           <family>windows</family>
-          <arch>amd64</arch>
         </os>
       </activation>
       <properties>
-        <native.platform>windows-x86_64</native.platform>
+        <native.classifier>windows-x86_64</native.classifier>
         <opendal.platform>windows-x86_64</opendal.platform>
       </properties>
     </profile>
@@ -1098,7 +1173,8 @@
         </property>
       </activation>
       <properties>
-        <pytorch.platform>linux-x86_64-gpu</pytorch.platform>
+        <libtorch.classifier>linux-x86_64-gpu</libtorch.classifier>
+        <libtorch.linux-x86_64>${libtorch.classifier}</libtorch.linux-x86_64>
       </properties>
     </profile>
     <profile>

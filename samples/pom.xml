@@ -139,6 +139,8 @@
             <configuration>
               <outputFile>${project.build.directory}/classpath.txt</outputFile>
               <prefix>.</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
             </configuration>
           </execution>
         </executions>

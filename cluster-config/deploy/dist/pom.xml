@@ -25,6 +25,8 @@
     <dist.sources>${project.basedir}/../src</dist.sources>
     <dist.output>${project.basedir}/../target</dist.output>
     <dist.checkout>${project.basedir}/../../../..</dist.checkout>
+    <!-- Any format of the Assembly plugin, such as zip for Windows. -->
+    <dist.format>tar.gz</dist.format>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -101,6 +103,7 @@
                 <outputDirectory>${dist.output}</outputDirectory>
                 <appendAssemblyId>false</appendAssemblyId>
                 <attach>false</attach>
+                <recompressZippedFiles>false</recompressZippedFiles>
                 <tarLongFileMode>posix</tarLongFileMode>
               </configuration>
             </execution>

@@ -187,6 +187,8 @@
             <configuration>
               <outputFile>${project.build.directory}/classpath.txt</outputFile>
               <prefix>.</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
             </configuration>
           </execution>
         </executions>

@@ -31,23 +31,40 @@
       <groupId>org.bytedeco</groupId>
       <artifactId>opencv</artifactId>
     </dependency>
-    <!-- The libraries themselves, for this platform only. -->
+    <!-- The native libraries of all platforms, unless the property native.platform selects one. -->
     <dependency>
       <groupId>org.bytedeco</groupId>
       <artifactId>opencv</artifactId>
-      <classifier>${native.platform}</classifier>
+      <version>${opencv.version}</version>
+      <classifier>${native.linux-x86_64}</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.bytedeco</groupId>
-      <artifactId>openblas</artifactId>
-      <classifier>${native.platform}</classifier>
+      <artifactId>opencv</artifactId>
+      <version>${opencv.version}</version>
+      <classifier>${native.linux-arm64}</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.bytedeco</groupId>
-      <artifactId>javacpp</artifactId>
-      <classifier>${native.platform}</classifier>
+      <artifactId>opencv</artifactId>
+      <version>${opencv.version}</version>
+      <classifier>${native.macosx-arm64}</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>opencv</artifactId>
+      <version>${opencv.version}</version>
+      <classifier>${native.macosx-x86_64}</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>opencv</artifactId>
+      <version>${opencv.version}</version>
+      <classifier>${native.windows-x86_64}</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>

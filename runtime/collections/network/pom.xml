@@ -23,47 +23,36 @@
       <groupId>org.bytedeco</groupId>
       <artifactId>pytorch</artifactId>
     </dependency>
+    <!-- The native libraries of all platforms, unless the property native.platform selects one.
+         An empty classifier names the jar above, so these have the same scope. -->
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>pytorch</artifactId>
+      <version>${pytorch.version}</version>
+      <classifier>${libtorch.linux-x86_64}</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>pytorch</artifactId>
+      <version>${pytorch.version}</version>
+      <classifier>${libtorch.macosx-arm64}</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>pytorch</artifactId>
+      <version>${pytorch.version}</version>
+      <classifier>${libtorch.macosx-x86_64}</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.bytedeco</groupId>
+      <artifactId>pytorch</artifactId>
+      <version>${pytorch.version}</version>
+      <classifier>${libtorch.windows-x86_64}</classifier>
+    </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-execution</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <!-- The library itself, where there is one: not for Linux on ARM. -->
-  <profiles>
-    <profile>
-      <id>libtorch-linux</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>amd64</arch>
-        </os>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.bytedeco</groupId>
-          <artifactId>pytorch</artifactId>
-          <classifier>${pytorch.platform}</classifier>
-          <scope>runtime</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>libtorch-mac</id>
-      <activation>
-        <os>
-          <family>mac</family>
-        </os>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.bytedeco</groupId>
-          <artifactId>pytorch</artifactId>
-          <classifier>${pytorch.platform}</classifier>
-          <scope>runtime</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

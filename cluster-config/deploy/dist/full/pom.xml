@@ -15,7 +15,7 @@
   <description>The launcher with the samples: as an archive, a Debian package and an image, all of the same files.</description>
 
   <properties>
-    <dist.name>akkord-${project.version}-${native.platform}</dist.name>
+    <dist.name>akkord-${project.version}-${native.classifier}</dist.name>
     <dist.firstJar>akkord-samples</dist.firstJar>
     <!-- What the archive holds, as a folder. -->
     <dist.files>${dist.output}/${dist.name}/akkord-${project.version}</dist.files>
@@ -48,7 +48,7 @@
         <configuration>
           <formats>
             <format>dir</format>
-            <format>tar.gz</format>
+            <format>${dist.format}</format>
           </formats>
         </configuration>
       </plugin>
@@ -68,9 +68,13 @@
       </properties>
     </profile>
     <profile>
-      <!-- Both hold native libraries of the machine that builds them. -->
+      <!-- Both are made for the machine that builds them, whose JDK the image holds. -->
       <id>package-and-image</id>
       <activation>
+        <property>
+          <name>native.platform</name>
+          <value>host</value>
+        </property>
         <os>
           <name>linux</name>
         </os>

@@ -15,9 +15,8 @@
   <description>An archive of the launcher without samples, benchmarks, chaos tools and their PostgreSQL server.</description>
 
   <properties>
-    <dist.name>akkord-server-${project.version}-${native.platform}</dist.name>
+    <dist.name>akkord-server-${project.version}-${native.classifier}</dist.name>
     <dist.firstJar>akkord-launcher</dist.firstJar>
-    <dist.format>tar.gz</dist.format>
   </properties>
 
   <dependencies>

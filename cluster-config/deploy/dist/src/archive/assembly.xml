@@ -12,12 +12,6 @@
       <lineEnding>lf</lineEnding>
     </file>
     <file>
-      <source>${dist.sources}/archive/akkord.cmd</source>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0644</fileMode>
-      <lineEnding>crlf</lineEnding>
-    </file>
-    <file>
       <source>${dist.sources}/archive/Dockerfile</source>
       <fileMode>0644</fileMode>
     </file>
@@ -34,6 +28,16 @@
   </files>
 
   <fileSets>
+    <fileSet>
+      <directory>${dist.checkout}</directory>
+      <outputDirectory>bin</outputDirectory>
+      <includes>
+        <include>akkord.cmd</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <lineEnding>crlf</lineEnding>
+    </fileSet>
     <fileSet>
       <directory>${dist.checkout}</directory>
       <outputDirectory/>

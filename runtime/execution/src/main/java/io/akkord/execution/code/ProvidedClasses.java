@@ -24,6 +24,10 @@ final class ProvidedClasses {
             "org/postgresql/",
             "org/bytedeco/");
 
+    /** A program has these for five platforms, and a worker needs only its own. */
+    private static final List<String> NATIVE =
+            List.of("org/bytedeco/openblas/", "org/bytedeco/opencv/", "org/bytedeco/pytorch/");
+
     /** A task sees the span of its worker only through the same classes. */
     private static final String TELEMETRY = "io/opentelemetry/";
 
@@ -58,6 +62,6 @@ final class ProvidedClasses {
     }
 
     private static boolean isNative(String name) {
-        return name.startsWith("org/bytedeco/openblas/") || name.startsWith("org/bytedeco/opencv/");
+        return NATIVE.stream().anyMatch(name::startsWith);
     }
 }
