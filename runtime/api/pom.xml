@@ -19,6 +19,15 @@
     <jar.descriptor>false</jar.descriptor>
   </properties>
 
+  <dependencies>
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <version>1.3.1</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <profiles>
     <profile>
       <id>api-checks</id>

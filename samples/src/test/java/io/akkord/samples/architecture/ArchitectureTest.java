@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -14,8 +15,13 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -118,6 +124,18 @@ class ArchitectureTest {
                         .or(describe("are internal to the cluster", type -> type.getName()
                                 .matches(
                                         "akka\\.cluster\\.(Reachability|InternalClusterAction|ClusterHeartbeat).*")))));
+    }
+
+    @Test
+    void onlyTheLayerForOperatingSystemsNamesProcfs() throws IOException {
+        List<String> readers = new ArrayList<>();
+        for (var source : Project.SOURCE_FILES.entrySet()) {
+            if (Files.readString(Path.of("..", source.getValue(), "src/main/java", source.getKey()))
+                    .matches("(?s).*\"/proc[/\"].*")) {
+                readers.add(source.getKey());
+            }
+        }
+        assertThat(readers).containsExactly("io/akkord/api/internal/os/Procfs.java");
     }
 
     @Test

@@ -45,7 +45,7 @@ public record TiffParts(String file, int width, int height, int channels) {
     }
 
     private String folder() {
-        return Storage.resolve(file, "../." + file.substring(file.lastIndexOf('/') + 1) + ".parts");
+        return Storage.resolve(file, "../." + Location.of(file).name() + ".parts");
     }
 
     private String part(int number) {

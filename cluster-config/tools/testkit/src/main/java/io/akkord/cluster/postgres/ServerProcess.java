@@ -1,6 +1,7 @@
 package io.akkord.cluster.postgres;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.os.Procfs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,9 +26,9 @@ final class ServerProcess {
      */
     private static final String WATCH =
             """
-            parent=$1; directory=$2; shift 2
+            parent=$1; directory=$2; entry=$3; shift 3
             trap '' INT HUP
-            lives() { kill -0 "$parent" 2>/dev/null || [ -d "/proc/$parent" ]; }
+            lives() { kill -0 "$parent" 2>/dev/null || [ -d "$entry" ]; }
             "$@" & server=$!
             trap 'kill -INT $server; wait $server; exit 0' TERM
             while kill -0 $server 2>/dev/null && lives; do sleep 0.5; done
@@ -51,7 +52,8 @@ final class ServerProcess {
                 WATCH,
                 "sh",
                 Long.toString(ProcessHandle.current().pid()),
-                files.root().toString()));
+                files.root().toString(),
+                Procfs.of(ProcessHandle.current().pid(), "").toString()));
         all.addAll(command);
         return all;
     }

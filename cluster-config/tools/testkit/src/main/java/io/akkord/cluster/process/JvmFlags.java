@@ -1,5 +1,6 @@
 package io.akkord.cluster.process;
 
+import io.akkord.api.internal.os.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ public record JvmFlags(List<String> flags) {
             .with("-XX:Tier4BackEdgeThreshold=400000");
 
     private static final int WARNS_OF_NATIVE_ACCESS = 24;
-    private static final Path LARGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 
     public JvmFlags {
         flags = List.copyOf(flags);
@@ -49,7 +49,7 @@ public record JvmFlags(List<String> flags) {
      */
     List<String> complete() {
         List<String> all = new ArrayList<>(List.of("-Xshare:auto", "-Xlog:disable"));
-        if (Files.isDirectory(LARGE_PAGES)) {
+        if (OperatingSystem.hasHugePages()) {
             all.add("-XX:+UseTransparentHugePages");
         }
         if (Runtime.version().feature() >= WARNS_OF_NATIVE_ACCESS) {

@@ -1,8 +1,10 @@
 package io.akkord.cluster.process;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.tls.SecretArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,9 +62,19 @@ public final class NodeProcess implements AutoCloseable {
         command.addAll(ClassArchive.options());
         command.add(Main.class.getName());
         command.addAll(nodeCommand(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = new ProcessBuilder(OperatingSystem.IS_WINDOWS ? shortened(command, log) : command);
         builder.environment().putIfAbsent("AKKORD_LOG", "INFO");
         return start(name, log, builder);
+    }
+
+    private static List<String> shortened(List<String> command, Path log) {
+        SecretArguments arguments = new SecretArguments(command, Path.of(log + ".argument"));
+        try {
+            arguments.write();
+            return arguments.visible();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** As above, of the build that a launcher starts. */
@@ -197,6 +209,9 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void signal(String signal) {
+        if (OperatingSystem.IS_WINDOWS) {
+            throw new AkkordException("a process cannot be frozen on Windows; kill it instead");
+        }
         try {
             int code = new ProcessBuilder("kill", signal, Long.toString(pid()))
                     .start()

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public record LocalPath(String root, String names) {
 
-    private static final Pattern DRIVE = Pattern.compile("(?s)/?([a-zA-Z]:)(.*)");
+    private static final Pattern DRIVE = Pattern.compile("(?s)(?:/(?=.:(?:/|$)))?([a-zA-Z]:)(.*)");
     private static final Pattern SHARE = Pattern.compile("(?s)(//[^/]+/[^/]+)(.*)");
 
     /** The private use area of Unicode has stand-ins for the characters that Windows forbids. */

@@ -39,8 +39,17 @@ public final class OpenFiles {
             } catch (FileSystemException e) {
                 // A sharing violation has no class of its own. The other subclasses are definite answers.
                 boolean mayBeOpen = e.getClass() == FileSystemException.class || e instanceof AccessDeniedException;
-                if (!mayBeOpen || waited >= millis) {
+                if (!mayBeOpen || millis == 0) {
                     throw e;
+                }
+                if (waited >= millis) {
+                    FileSystemException held = new FileSystemException(
+                            e.getFile(),
+                            e.getOtherFile(),
+                            "Windows refuses the change; close the programs that have the file or folder open, and"
+                                    + " check its permissions");
+                    held.initCause(e);
+                    throw held;
                 }
             }
             try {

@@ -16,6 +16,11 @@ public final class OperatingSystem {
 
     private OperatingSystem() {}
 
+    /** Returns whether Java can be started with transparent huge pages. */
+    public static boolean hasHugePages() {
+        return NAME.equals("Linux") && new File("/sys/kernel/mm/transparent_hugepage").isDirectory();
+    }
+
     /** Returns the home directory. A user id without an account has none, and Java 17 then reports a question mark. */
     public static Optional<Path> home() {
         return Stream.of(System.getProperty("user.home"), System.getenv("HOME"))

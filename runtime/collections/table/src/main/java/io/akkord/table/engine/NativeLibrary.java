@@ -3,31 +3,26 @@ package io.akkord.table.engine;
 import io.akkord.api.internal.os.NativeCode;
 import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.os.Procfs;
-import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.api.scratch.LibraryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Loads DuckDB's native library. Its driver unpacks these 70 MB to a new temporary file in each process, and deletes that only at an
  * orderly end, or on Windows never. On Linux the file is therefore deleted once it is loaded. On other systems, and where the
- * temporary directory forbids programs, the library goes into a scratch folder, which a later process deletes.
+ * temporary directory forbids programs, the library goes into the {@link LibraryFolder}.
  */
 final class NativeLibrary {
 
     private static final Pattern UNPACKED = Pattern.compile("/.*libduckdb_java\\d+\\.so$", Pattern.MULTILINE);
 
     private static boolean loaded;
-
-    /** Holds the lock that tells other processes that the folder is in use. */
-    private static @Nullable ScratchFolder folder;
 
     private NativeLibrary() {}
 
@@ -67,14 +62,7 @@ final class NativeLibrary {
         if (!OperatingSystem.IS_WINDOWS && !OperatingSystem.IS_MAC && NativeCode.canLoadFrom(temporary)) {
             return;
         }
-        List<Path> places = List.of(temporary, scratch, Path.of(".akkord"), Path.of("."));
-        Path place = places.stream()
-                .filter(NativeCode::canLoadFrom)
-                .findFirst()
-                .orElseThrow(() -> new IOException("none of " + places + " is writable and allows programs"));
-        ScratchFolder own = new ScratchFolder(place);
-        folder = own;
-        DriverRedirect.unpackInto(own.path());
+        DriverRedirect.unpackInto(LibraryFolder.get(scratch));
     }
 
     private static void deleteDriversCopy() {

@@ -31,7 +31,11 @@ final class MarkedKeys {
     /** @param folders a slash follows each */
     static String unmarked(String folders) {
         return MARK.matcher(folders)
-                .replaceAll(folder -> Matcher.quoteReplacement(
-                        folder.group(1) + folder.group(2).replaceAll("~(.)", "$1")));
+                .replaceAll(folder -> Matcher.quoteReplacement(folder.group(1) + unmarkedValue(folder.group(2))));
+    }
+
+    /** The engine would have escaped this text, which otherwise stands for no value. */
+    private static String unmarkedValue(String marked) {
+        return marked.replaceAll("~(.)", "$1").replaceFirst("^_(?=_HIVE_DEFAULT_PARTITION__$)", "%5F");
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.stream.internal.store;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
+import io.akkord.api.scratch.LibraryFolder;
 import io.akkord.storage.Storage;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
@@ -89,17 +90,13 @@ final class RocksStore implements SortedStore {
         budget.report(RocksStore.class, cache == null ? 0 : cache.getUsage());
     }
 
-    /** The library is unpacked into the scratch folder, which is cleaned up even after a kill. */
     private static void loadLibrary() throws IOException {
-        Path scratch = TaskEnvironment.current().scratch();
+        Path libraries = LibraryFolder.get(TaskEnvironment.current().scratch());
         try {
-            NativeLibraryLoader.getInstance().loadLibrary(scratch.toString());
+            NativeLibraryLoader.getInstance().loadLibrary(libraries.toString());
             RocksDB.loadLibrary();
         } catch (UnsatisfiedLinkError e) {
-            throw new StreamException(
-                    "RocksDB cannot be loaded from " + scratch + ": " + e.getMessage()
-                            + "; set akkord.storage.spill to a folder whose files may be executed",
-                    e);
+            throw new StreamException("RocksDB cannot be loaded from " + libraries + ": " + e.getMessage(), e);
         }
     }
 
