@@ -1,5 +1,7 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.api.internal.os.OperatingSystem;
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.os.Procfs;
 import io.akkord.api.scratch.FileClaim;
@@ -26,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 public final class LevelDbLock implements AutoCloseable {
 
     private final Path directory;
-    private final FileClaim claim;
+    private FileClaim claim;
     private CompletableFuture<Optional<HighWaterMarkFiles>> marks = CompletableFuture.completedFuture(Optional.empty());
 
     private LevelDbLock(Path directory, FileClaim claim) {
@@ -35,7 +37,7 @@ public final class LevelDbLock implements AutoCloseable {
     }
 
     /**
-     * Takes the lock, which goes with the directory if that is renamed. To be given back by {@link #close}; nothing in this
+     * Takes the lock. To be given back by {@link #close}; nothing in this
      * process may open the directory before.
      *
      * @throws JournalUnavailableException if the directory is open, here or in another process, or is not there
@@ -70,6 +72,20 @@ public final class LevelDbLock implements AutoCloseable {
         }
     }
 
+    /**
+     * Renames the directory, which stays locked. Windows renames no directory with an open file, so there the lock is released for
+     * a moment. If somebody else takes it before the rename, that fails.
+     */
+    public synchronized void moveDirectory(Path target) throws IOException {
+        if (OperatingSystem.IS_WINDOWS) {
+            claim.close();
+        }
+        OpenFiles.move(directory, target);
+        if (OperatingSystem.IS_WINDOWS) {
+            claim = hold(target).claim;
+        }
+    }
+
     /** Lets LevelDB take the lock. Everybody else in this process is still refused until {@link #close}. */
     void handOver() {
         try {
@@ -97,7 +113,7 @@ public final class LevelDbLock implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        try (claim) {
+        try (FileClaim held = claim) {
             marks.join().ifPresent(HighWaterMarkFiles::close);
             marks = CompletableFuture.completedFuture(Optional.empty());
 

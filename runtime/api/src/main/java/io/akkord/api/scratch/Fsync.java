@@ -24,6 +24,15 @@ public final class Fsync {
         }
     }
 
+    /** The name that a file has just got. Windows logs it when the file is flushed. */
+    public static void name(Path file) throws IOException {
+        if (OperatingSystem.IS_WINDOWS) {
+            file(file);
+        } else {
+            folder(file.toAbsolutePath().resolveSibling(""));
+        }
+    }
+
     private static void force(Path path, StandardOpenOption mode) throws IOException {
         try (FileChannel channel = FileChannel.open(path, mode)) {
             channel.force(true);

@@ -82,7 +82,7 @@ public final class DurableFiles {
         } finally {
             OpenFiles.delete(temporary);
         }
-        sync(folder);
+        Fsync.name(folder.resolve(name));
     }
 
     /** Makes missing directories, each synced into the one above it. */

@@ -122,7 +122,7 @@ public final class LocalStore implements RenamingStore {
                 kept.get().applyTo(this, Location.of(draft));
             }
             boolean written = AccessPoints.write("writing", file, () -> publish(draft, file.toPath(), replace));
-            Fsync.folder(file.parent().toPath());
+            Fsync.name(file.toPath());
             return written;
         } catch (AccessDeniedException e) {
             throw draft.toString().equals(e.getFile()) ? denied(file, "write", e) : e;
