@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import io.akkord.storage.internal.natives.NativeArtifact;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
@@ -43,10 +44,7 @@ public final class BucketStore implements FlatStore {
         try {
             return new BucketStore(new Bucket(service, variables.timeout()), Retries.of(variables));
         } catch (LinkageError e) {
-            throw new IOException(
-                    "For buckets add the dependency org.apache.opendal:opendal twice: without a"
-                            + " classifier, and with the classifier of" + " the platform, such as linux-x86_64",
-                    e);
+            throw new IOException("Buckets need Apache OpenDAL. " + NativeArtifact.OPENDAL.explain(e), e);
         }
     }
 

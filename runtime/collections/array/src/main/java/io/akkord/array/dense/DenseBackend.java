@@ -1,5 +1,7 @@
 package io.akkord.array.dense;
 
+import io.akkord.storage.internal.natives.NativeArtifact;
+
 /** Chooses between native and Java linear algebra by trying to load the native library once. */
 final class DenseBackend {
 
@@ -14,6 +16,11 @@ final class DenseBackend {
         try {
             return new NativeDense();
         } catch (LinkageError | RuntimeException e) {
+            System.getLogger(DenseBackend.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "Linear algebra runs in Java, which is many times slower. {0}",
+                            NativeArtifact.OPENBLAS.explain(e));
             return new JavaDense();
         }
     }

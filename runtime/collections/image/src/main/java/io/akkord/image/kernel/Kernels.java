@@ -1,5 +1,7 @@
 package io.akkord.image.kernel;
 
+import io.akkord.storage.internal.natives.NativeArtifact;
+
 /** The kernels of this JVM, each made once. */
 final class Kernels {
 
@@ -18,8 +20,8 @@ final class Kernels {
             System.getLogger(Kernels.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
-                            "OpenCV does not load here, so image processing takes about four times as long: {0}",
-                            e.toString());
+                            "Images are processed in Java, which takes about four times as long. {0}",
+                            NativeArtifact.OPENCV.explain(e));
             return JAVA;
         }
     }

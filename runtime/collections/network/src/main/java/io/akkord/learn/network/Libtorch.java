@@ -1,7 +1,7 @@
 package io.akkord.learn.network;
 
 import io.akkord.learn.data.LearnException;
-import org.bytedeco.javacpp.Loader;
+import io.akkord.storage.internal.natives.NativeArtifact;
 import org.bytedeco.openblas.global.openblas;
 import org.bytedeco.pytorch.global.torch;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +32,7 @@ final class Libtorch {
                 torch.globalContext().setDeterministicCuDNN(true);
                 hasGpu = torch.cuda_is_available();
             } catch (LinkageError missing) {
-                throw new LearnException(
-                        "libtorch does not load on " + Loader.getPlatform() + " (" + missing
-                                + "); train on Linux for x86-64, or on macOS",
-                        missing);
+                throw new LearnException(NativeArtifact.LIBTORCH.explain(missing), missing);
             }
         }
         return hasGpu;

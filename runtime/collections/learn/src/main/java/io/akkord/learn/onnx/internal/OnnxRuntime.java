@@ -7,6 +7,7 @@ import ai.onnxruntime.OrtSession;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
 import io.akkord.learn.data.LearnException;
+import io.akkord.storage.internal.natives.NativeArtifact;
 import org.jspecify.annotations.Nullable;
 
 /** Loads ONNX Runtime, so that it tells nobody of its use, and opens models for one thread a call. */
@@ -24,9 +25,7 @@ final class OnnxRuntime {
                 environment.setTelemetry(false);
                 loaded = environment;
             } catch (LinkageError missing) {
-                throw new LearnException(
-                        "ONNX Runtime does not load here (" + missing + "); it runs on Linux, and on macOS for ARM",
-                        missing);
+                throw new LearnException(NativeArtifact.ONNX_RUNTIME.explain(missing), missing);
             }
         }
         return loaded;

@@ -4,6 +4,7 @@ import com.microsoft.ml.lightgbm.lightgbmlib;
 import com.sun.jna.Library;
 import com.sun.jna.Platform;
 import io.akkord.learn.data.LearnException;
+import io.akkord.storage.internal.natives.NativeArtifact;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,8 +47,7 @@ public final class NativeLibrary {
             limitSpinning();
             library = unpackAndLoad();
         } catch (IOException | LinkageError e) {
-            throw new LearnException(
-                    "cannot load LightGBM: " + e.getMessage() + "; " + advice(String.valueOf(e.getMessage())), e);
+            throw new LearnException(explain(e), e);
         }
         try {
             library.getFunction("omp_set_num_threads");
@@ -96,11 +96,13 @@ public final class NativeLibrary {
         return before;
     }
 
-    static String advice(String failure) {
-        if (failure.contains("libgomp") || failure.contains("libomp")) {
-            return "install OpenMP where tasks run: libgomp1 by apt, libgomp by dnf, or libomp by Homebrew";
+    static String explain(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (message.contains("libgomp") || message.contains("libomp")) {
+            return "cannot load LightGBM: " + message
+                    + "; install OpenMP where tasks run: libgomp1 by apt, libgomp by dnf, or libomp by Homebrew";
         }
-        return "it needs Linux with glibc, macOS or Windows, and a java.io.tmpdir from which libraries may be loaded";
+        return NativeArtifact.LIGHTGBM.explain(failure);
     }
 
     private static com.sun.jna.NativeLibrary unpackAndLoad() throws IOException {
