@@ -3,6 +3,7 @@ package io.akkord.execution.operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.execution.value.Immutability;
@@ -28,7 +29,7 @@ final class Captured {
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
             String instance = CapturedInstances.nameOf(codec.instances(), lambda, i, shown);
             if (instance == null) {
-                Object argument = lambda.getCapturedArg(i);
+                Object argument = i == 0 && CompactClasses.needsNoReceiver(lambda) ? null : lambda.getCapturedArg(i);
                 String type = argument == null ? "null" : argument.getClass().getSimpleName();
                 out.bytes(codec.encode(argument, shown + ": captured argument " + i + " (" + type + ")"));
             } else if (mayRefer.getAsBoolean()) {
@@ -48,19 +49,24 @@ final class Captured {
      * @param needsTarget whether the function is an instance method that a proxy cannot intercept
      */
     static MethodHandle bind(
-            MethodHandle function, ValueCodec codec, byte[] captured, boolean shares, BooleanSupplier needsTarget) {
-        PackedReader in = new PackedReader(captured);
+            MethodHandle function, ValueCodec codec, OperationSpec spec, boolean shares, BooleanSupplier needsTarget) {
+        PackedReader in = new PackedReader(spec.captured());
         MethodHandle bound = function;
         for (int i = 0; !in.atEnd(); i++) {
             byte[] argument = in.bytes();
             String instance = InstanceReferences.decode(argument).orElse(null);
-            bound = instance == null
-                    ? bindOne(bound, codec, codec.decode(argument), shares)
-                    : bound.bindTo(CapturedInstances.find(
-                            codec.instances(),
-                            instance,
-                            bound.type().parameterType(0),
-                            i == 0 && needsTarget.getAsBoolean()));
+            if (instance != null) {
+                bound = bound.bindTo(CapturedInstances.find(
+                        codec.instances(),
+                        instance,
+                        bound.type().parameterType(0),
+                        i == 0 && needsTarget.getAsBoolean()));
+                continue;
+            }
+            Object value = codec.decode(argument);
+            bound = value == null && i == 0 && ReceiverCheck.isInstanceMethod(spec.methodKind())
+                    ? bound.bindTo(CompactClasses.newReceiver(bound.type().parameterType(0)))
+                    : bindOne(bound, codec, value, shares);
         }
         return bound;
     }

@@ -92,7 +92,7 @@ public final class OperationResolver {
             return Captured.bind(
                     handle,
                     codec,
-                    spec.captured(),
+                    spec,
                     forOneTask || methods.isOwn(spec),
                     () -> spec.lambda()
                             ? ReceiverCheck.isInstanceMethod(spec.methodKind())

@@ -24,10 +24,18 @@ final class ReceiverCheck {
             return;
         }
         Object receiver = lambda.getCapturedArg(0);
-        if (receiver == null || isValue(receiver.getClass()) || instances.nameOf(receiver) != null) {
+        if (receiver == null
+                || isValue(receiver.getClass())
+                || instances.nameOf(receiver) != null
+                || CompactClasses.needsNoReceiver(lambda)) {
             return;
         }
         String type = receiver.getClass().getSimpleName();
+        if (CompactClasses.mayBe(receiver.getClass()) && CompactClasses.hasFields(receiver.getClass())) {
+            throw new OperationRefusedException(shown + " uses an object of the class " + type
+                    + ", which has fields, and cannot be serialized; make the fields or the method static, and pass"
+                    + " values that change as arguments");
+        }
         throw new OperationRefusedException(
                 named
                         ? shown + " is bound to an object of the ordinary class " + type
