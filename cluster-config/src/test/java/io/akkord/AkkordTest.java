@@ -150,10 +150,24 @@ class AkkordTest {
     }
 
     @Test
+    void aSystemWaitsForTheJoinThatItHasBegunUntilItsTimeLimit() throws Exception {
+        String settings =
+                "include \"akkord/client.conf\", akkord.join = [\"127.0.0.1:%d\"], akkord.worker.orphan-timeout = 1500ms";
+        int closed;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            closed = socket.getLocalPort();
+        }
+        withSystem(settings.formatted(closed), system -> assertThatThrownBy(() -> assertComputes(Akkord.get(system)))
+                .isInstanceOf(ClusterUnavailableException.class)
+                .hasMessageContaining("no coordinator answered")
+                .hasMessageContaining("akkord.worker.orphan-timeout"));
+    }
+
+    @Test
     void aSystemWithARoleButNotForClustersIsRefusedWithTheLineToAdd() throws Exception {
         withSystem("akkord.roles = [worker]", system -> assertThatThrownBy(() -> Akkord.get(system))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("include \"akkord/coordinator.conf\""));
+                .hasMessageContaining("include required(classpath(\"akkord/coordinator.conf\"))"));
     }
 
     private static void withSystem(String settings, Consumer<ActorSystem<?>> program) throws Exception {

@@ -181,7 +181,7 @@ public final class AkkordExtension implements Extension {
         if (!isForClusters(config)) {
             throw new SettingsException("akka.actor.provider is " + config.getString("akka.actor.provider")
                     + ", but Akkord needs cluster. Add to the configuration of this actor system:"
-                    + " include \"akkord/coordinator.conf\", or worker.conf or client.conf");
+                    + " include required(classpath(\"akkord/coordinator.conf\")), or worker.conf or client.conf");
         }
     }
 }

@@ -3,9 +3,11 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.Results;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.persistence.lease.JournalLease;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,26 +22,48 @@ final class SystemMembership {
 
     private final ActorSystem<?> system;
     private final CompletableFuture<Void> up;
-    private final boolean joinsLater;
+    private final Joiner joiner;
+    private final Duration joinTimeout;
 
-    private SystemMembership(ActorSystem<?> system, CompletableFuture<Void> up, boolean joinsLater) {
+    /** Waits for the join that Akkord has begun, once {@link #accompany} has been called. */
+    private volatile Runnable awaitJoin = () -> {};
+
+    /** Who joins the system to its cluster. */
+    private enum Joiner {
+        AKKA,
+        AKKORD,
+        LEASE,
+        PROGRAM
+    }
+
+    private SystemMembership(ActorSystem<?> system, CompletableFuture<Void> up, Joiner joiner, Duration joinTimeout) {
         this.system = system;
         this.up = up;
-        this.joinsLater = joinsLater;
+        this.joiner = joiner;
+        this.joinTimeout = joinTimeout;
     }
 
     static SystemMembership begin(ActorSystem<?> system, NodePlan plan) {
-        Config config = plan.config();
-        boolean joinsLater =
-                isSet(config, "akka.cluster.seed-nodes") || config.hasPath("akka.management.cluster.bootstrap");
+        Joiner joiner = joiner(plan);
         CompletableFuture<Void> up = MembershipWatch.start(system).up();
-        if (!joinsLater && (isWholeCluster(plan) || isSet(config, "akkord.join"))) {
+        if (joiner == Joiner.AKKORD) {
             ActorSystems.requestMembership(system, plan);
         }
         if (plan.needsLease()) {
             holdLease(system, plan, up);
         }
-        return new SystemMembership(system, up, joinsLater);
+        return new SystemMembership(system, up, joiner, plan.settings().worker().orphanTimeout());
+    }
+
+    private static Joiner joiner(NodePlan plan) {
+        Config config = plan.config();
+        if (isSet(config, "akka.cluster.seed-nodes") || config.hasPath("akka.management.cluster.bootstrap")) {
+            return Joiner.AKKA;
+        }
+        if (isWholeCluster(plan) || isSet(config, "akkord.join")) {
+            return Joiner.AKKORD;
+        }
+        return plan.needsLease() ? Joiner.LEASE : Joiner.PROGRAM;
     }
 
     /** An application's actor system cannot be replaced, so it leaves the cluster when it loses its lease. */
@@ -58,6 +82,19 @@ final class SystemMembership {
     void accompany(Joining joining) {
         joining.introduce(system);
         up.minimalCompletionStage().thenRun(() -> joining.joined(system));
+        if (joiner == Joiner.AKKORD || joiner == Joiner.LEASE) {
+            CompletableFuture<?> refused = joiner == Joiner.AKKORD ? joining.watch(system, up) : up;
+            CompletableFuture<?> over = CompletableFuture.anyOf(
+                    up, refused, system.getWhenTerminated().toCompletableFuture());
+            awaitJoin = () -> await(over, joining);
+        }
+    }
+
+    private void await(CompletableFuture<?> over, Joining joining) {
+        if (!Results.awaitAny(List.of(over), joinTimeout)) {
+            throw joining.timedOut();
+        }
+        Results.await(over);
     }
 
     /** A coordinator that no other node can find. */
@@ -70,16 +107,24 @@ final class SystemMembership {
     }
 
     /**
-     * Waits a moment for a system that the program joins to a cluster just now.
+     * Waits for the join that Akkord has begun, or a moment for one that the program may have begun.
      *
-     * @throws ClusterUnavailableException if it is in none, and no setting says that it will be
+     * @throws ClusterUnavailableException if the system is in no cluster then, and no setting of Akka says that it will be
      */
     void require() {
-        if (!joinsLater && !isUpSoon()) {
+        if (joiner == Joiner.AKKA || up.isDone()) {
+            return;
+        }
+        awaitJoin.run();
+        if (system.getWhenTerminated().toCompletableFuture().isDone()) {
+            throw new ClusterUnavailableException(
+                    "the actor system " + system.name() + " ended before it joined a cluster");
+        }
+        if (!isUpSoon()) {
             throw new ClusterUnavailableException("the actor system " + system.name() + " is in no cluster. Add to its"
                     + " configuration akkord.join = [\"host:port\"] with the coordinators of a cluster whose actor systems are"
                     + " called " + system.name()
-                    + " too, or include \"akkord/local.conf\" to make it a cluster by itself");
+                    + " too, or include required(classpath(\"akkord/local.conf\")) to make it a cluster by itself");
         }
     }
 

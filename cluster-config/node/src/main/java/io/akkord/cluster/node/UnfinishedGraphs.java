@@ -8,6 +8,8 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.log.Notice;
+import io.akkord.persistence.chain.HighWaterMark;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,31 +28,47 @@ import org.slf4j.LoggerFactory;
 final class UnfinishedGraphs {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnfinishedGraphs.class);
-    private static final int PATIENCE_SECONDS = 3;
+
+    /** The notice should precede the program's own output, but is not worth a longer wait. */
+    private static final int NOTICE_SECONDS = 3;
+
+    /** A program that submits a graph again expects the earlier one to be cancelled by then. */
+    private static final int FORGET_SECONDS = 120;
 
     private static final int NAMED = 3;
 
     private final String resume;
     private final Path directory;
     private final AbandonedGraphs leftovers;
+    private final boolean isNew;
 
-    private UnfinishedGraphs(String resume, Path directory) {
+    private UnfinishedGraphs(String resume, Path directory, boolean isNew) {
+        this.isNew = isNew;
         this.resume = resume;
         this.directory = directory;
         this.leftovers = resume.equals("on") ? AbandonedGraphs.thatGoOn() : AbandonedGraphs.thatWait();
     }
 
+    /** Must be called before the node creates its journal. */
     static UnfinishedGraphs of(NodePlan plan) {
-        return new UnfinishedGraphs(SettingsReader.localResume(plan.config()), plan.directory());
+        return new UnfinishedGraphs(SettingsReader.localResume(plan.config()), plan.directory(), isNew(plan));
+    }
+
+    /** The marks remain while the journal itself is being replaced. */
+    private static boolean isNew(NodePlan plan) {
+        Path journal = plan.settings().storage().journal();
+        return plan.database().isEmpty()
+                && Files.notExists(journal)
+                && Files.notExists(HighWaterMark.directoryBeside(journal));
     }
 
     AbandonedGraphs leftovers() {
         return leftovers;
     }
 
-    /** Looks what there is; mostly nothing. */
+    /** Looks what there is; mostly nothing. If the answer is slow, the program starts and the notice follows. */
     void announce(Session session) {
-        if (resume.equals("on")) {
+        if (isNew || resume.equals("on")) {
             return;
         }
         try {
@@ -59,8 +77,10 @@ final class UnfinishedGraphs {
                     .thenApply(UnfinishedGraphs::withoutEntities)
                     .thenCompose(ids -> ids.isEmpty() ? CompletableFuture.completedFuture(null) : tell(session, ids))
                     .toCompletableFuture()
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException | ExecutionException e) {
+                    .get(resume.equals("forget") ? FORGET_SECONDS : NOTICE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException slow) {
+            LOG.debug("the search for unfinished graphs in {} goes on", directory);
+        } catch (ExecutionException e) {
             LOG.warn("cannot determine which graphs earlier programs left unfinished in {}", directory, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
