@@ -6,6 +6,7 @@ import io.akkord.api.Session;
 import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.classpath.JacksonVersion;
 import io.akkord.cluster.classpath.Preloader;
+import io.akkord.cluster.jvm.AbsentLogging;
 import io.akkord.cluster.node.AkkordExtension;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
@@ -36,6 +37,10 @@ import java.util.List;
 public final class Akkord {
 
     private static final StackWalker CALLERS = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    static {
+        AbsentLogging.accept();
+    }
 
     private Akkord() {}
 

@@ -161,6 +161,8 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveSimpleName("TableActions") // show() is called in order to print.
                 .and()
+                .doNotHaveSimpleName("Interruption") // It prints what the JVM would print without it.
+                .and()
                 .doNotHaveSimpleName("TaskOutput") // It wraps the streams, and prints nothing of its own.
                 .should(ACCESS_STANDARD_STREAMS));
     }

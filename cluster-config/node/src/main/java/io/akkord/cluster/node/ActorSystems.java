@@ -12,6 +12,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.check.LocalEndpointCheck;
+import io.akkord.cluster.jvm.Interruption;
+import io.akkord.cluster.jvm.RestrictedAccess;
 import io.akkord.cluster.settings.Endpoint;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -51,6 +53,7 @@ final class ActorSystems {
         private @Nullable CompletableFuture<ActorSystem<Void>> early;
 
         First(NodePlan plan) {
+            RestrictedAccess.requireUnsafe();
             this.plan = plan;
             this.early = plan.isAlone()
                     ? CompletableFuture.supplyAsync(() -> create(plan), DaemonThreads.executor("akkord-start"))
@@ -89,6 +92,7 @@ final class ActorSystems {
 
     /** As above, with settings of Akka's that win over the plan's. */
     static ActorSystem<Void> create(NodePlan plan, Config above) {
+        RestrictedAccess.requireUnsafe();
         Config config = above.isEmpty() ? plan.config() : above.withFallback(plan.config());
         Endpoint endpoint = Endpoint.of(config);
         boolean isOpen = !plan.isAlone()
@@ -166,7 +170,10 @@ final class ActorSystems {
         if (!Adapter.toClassic(system).settings().JvmShutdownHooks()) {
             return Cancellable.alreadyCancelled();
         }
-        return CoordinatedShutdown.get(Adapter.toClassic(system)).addCancellableJvmShutdownHook(hook);
+        return CoordinatedShutdown.get(Adapter.toClassic(system)).addCancellableJvmShutdownHook((Runnable) () -> {
+            Interruption.announce();
+            hook.run();
+        });
     }
 
     /** The address by which other nodes reach this one. */

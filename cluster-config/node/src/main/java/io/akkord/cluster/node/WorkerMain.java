@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import io.akkord.cluster.check.IgnoredSettings;
+import io.akkord.cluster.jvm.Interruption;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,8 @@ final class WorkerMain {
 
     @SuppressWarnings("SystemOut") // The program reads it.
     public static void main(String[] args) {
+        // Ctrl-C reaches the program too, which reports it.
+        Interruption.watch(line -> {});
         BufferedReader program = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         System.setIn(InputStream.nullInputStream());
         AtomicReference<AkkordNode> started = new AtomicReference<>();

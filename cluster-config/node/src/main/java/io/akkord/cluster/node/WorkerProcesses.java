@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import io.akkord.api.Results;
 import io.akkord.api.internal.Redaction;
+import io.akkord.cluster.jvm.Interruption;
+import io.akkord.cluster.jvm.RestrictedAccess;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.tls.SecretArguments;
@@ -61,6 +63,7 @@ final class WorkerProcesses implements AutoCloseable {
     private static List<String> command(LocalPlan plan, Path code) {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(RestrictedAccess.options());
         command.addAll(plan.javaOptions());
         try {
             command.addAll(List.of(
@@ -83,7 +86,11 @@ final class WorkerProcesses implements AutoCloseable {
         try {
             while (true) {
                 try {
-                    Notice.give(live(first) + "; another one takes its place");
+                    String end = live(first);
+                    if (Interruption.hasHappened()) {
+                        return;
+                    }
+                    Notice.give(end + "; another one takes its place");
                     pause = FIRST_PAUSE_MILLIS;
                 } catch (IOException e) {
                     String why = "a worker process did not start; check akkord.local.java-options. " + e.getMessage();

@@ -36,6 +36,7 @@ import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.cli.simulate.SimulateCommand;
+import io.akkord.cluster.jvm.Interruption;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.settings.SettingsFiles;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class Main {
     public static void main(String[] args) {
         SettingsFiles.makeNamedAbsolute();
         Terminal terminal = Terminal.system();
+        Interruption.watch(line -> terminal.say("akkord: " + line));
         System.exit(run(new CommandContext(terminal, ClusterClient::connect), args));
     }
 

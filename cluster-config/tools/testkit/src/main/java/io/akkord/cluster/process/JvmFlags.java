@@ -1,6 +1,7 @@
 package io.akkord.cluster.process;
 
 import io.akkord.api.internal.os.OperatingSystem;
+import io.akkord.cluster.jvm.RestrictedAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ public record JvmFlags(List<String> flags) {
             .with("-XX:Tier4CompileThreshold=600000")
             .with("-XX:Tier4BackEdgeThreshold=400000");
 
-    private static final int WARNS_OF_NATIVE_ACCESS = 24;
 
     public JvmFlags {
         flags = List.copyOf(flags);
@@ -52,10 +52,7 @@ public record JvmFlags(List<String> flags) {
         if (OperatingSystem.hasHugePages()) {
             all.add("-XX:+UseTransparentHugePages");
         }
-        if (Runtime.version().feature() >= WARNS_OF_NATIVE_ACCESS) {
-            all.add("--enable-native-access=ALL-UNNAMED");
-            all.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        all.addAll(RestrictedAccess.options());
         String archive = System.getenv("AKKORD_CDS");
         if (archive != null && Files.isReadable(Path.of(archive))) {
             all.add("-XX:SharedArchiveFile=" + archive);

@@ -5,6 +5,7 @@ import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.jvm.RestrictedAccess;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
@@ -76,6 +77,7 @@ public final class StateBenchCommand implements Callable<Integer> {
     private int fork() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+        command.addAll(RestrictedAccess.options());
         command.addAll(FLAGS.flags());
         command.addAll(List.of("-cp", System.getProperty("java.class.path", ""), "io.akkord.cluster.cli.Main"));
         command.addAll(spec.commandLine().getParseResult().originalArgs());

@@ -12,6 +12,7 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.SettingsException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.Redaction;
+import io.akkord.cluster.jvm.Interruption;
 import io.akkord.cluster.node.NodeStartException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
@@ -81,6 +82,9 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
         Throwable error = unwrap(thrown);
         if (verbose.getAsBoolean()) {
             Redaction.exception(error, redaction).printStackTrace(terminal.messages());
+        }
+        if (Interruption.hasHappened()) {
+            return ExitCode.INTERRUPTED;
         }
         if (error instanceof OutputLostException) {
             terminal.sayLost();
