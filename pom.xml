@@ -77,21 +77,21 @@
     <asm.version>9.2</asm.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
+    <logback.version>1.5.38</logback.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <snappy.version>0.4</snappy.version>
     <hikaricp.version>4.0.3</hikaricp.version>
     <akka-management.version>1.4.0</akka-management.version>
     <akka-http.version>10.5.3</akka-http.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.6</mariadb.version>
     <xz.version>1.10</xz.version>
     <postgresql-server.version>16.6.0</postgresql-server.version>
     <!-- Set by the profiles of platforms below. -->
     <postgresql-server.platform>linux-amd64</postgresql-server.platform>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <jline.version>4.6.0</jline.version>
     <opencv.version>4.13.0-1.5.13</opencv.version>
@@ -115,8 +115,8 @@
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kafka.version>4.4.0</kafka.version>
-    <snappy-java.version>1.1.10.12</snappy-java.version>
-    <avro.version>1.12.1</avro.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <avro.version>1.12.2</avro.version>
     <protobuf.version>4.32.1</protobuf.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <zstd-jni.version>1.5.7-17</zstd-jni.version>
@@ -635,6 +635,42 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.0</version>
+        <executions>
+          <!-- akkord-table-delta becomes io.akkord.table.delta. -->
+          <execution>
+            <id>module-name</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>module.name</name>
+              <value>io.${project.artifactId}</value>
+              <regex>-</regex>
+              <replacement>.</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -678,6 +714,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

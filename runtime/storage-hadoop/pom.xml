@@ -34,6 +34,12 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Hadoop asks for a version with known advisories. -->
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage-testkit</artifactId>

@@ -32,6 +32,12 @@
   </properties>
 
   <build>
+    <!-- These modules make no jars, so they leave out the licence and the notices of jars. -->
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+    </resources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -80,6 +86,19 @@
                 <failOnMissing>true</failOnMissing>
                 <fileTemplate>${dist.sources}/archive/third-party.ftl</fileTemplate>
                 <outputDirectory>${project.build.directory}</outputDirectory>
+              </configuration>
+            </execution>
+            <execution>
+              <id>bill-of-materials</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+              <configuration>
+                <includedScopes>provided</includedScopes>
+                <fileTemplate>${dist.sources}/archive/cyclonedx.ftl</fileTemplate>
+                <outputDirectory>${project.build.directory}</outputDirectory>
+                <thirdPartyFilename>bom.cdx.json</thirdPartyFilename>
               </configuration>
             </execution>
           </executions>

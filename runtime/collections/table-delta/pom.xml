@@ -42,6 +42,15 @@
           <groupId>org.apache.parquet</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- It asks for an older Jackson than akkord-table brings. -->
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.datatype</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <!-- The version that Iceberg asks for, since the launcher has both. -->

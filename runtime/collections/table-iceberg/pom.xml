@@ -29,6 +29,11 @@
           <groupId>org.apache.httpcomponents.client5</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- It asks for an older Jackson than akkord-table brings. -->
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -247,7 +247,7 @@
                       <path>
                         <from>${dist.files}</from>
                         <into>/opt/akkord</into>
-                        <includes>bin/akkord,lib/akkord-*.jar,lib/classpath.txt,LICENSE,licenses/**</includes>
+                        <includes>bin/akkord,lib/akkord-*.jar,lib/classpath.txt,LICENSE,NOTICE,licenses/**</includes>
                       </path>
                     </paths>
                     <!-- Jib does not look at the modes of files. -->

@@ -25,6 +25,11 @@
       <outputDirectory>licenses</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>${project.build.directory}/bom.cdx.json</source>
+      <outputDirectory>licenses</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 
   <fileSets>
@@ -43,6 +48,7 @@
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
+        <include>NOTICE</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
@@ -73,6 +79,9 @@
       <outputDirectory>licenses/${artifact.artifactId}</outputDirectory>
       <scope>provided</scope>
       <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>io.akkord:*</exclude>
+      </excludes>
       <unpack>true</unpack>
       <unpackOptions>
         <includes>

@@ -1,0 +1,24 @@
+<#-- The CycloneDX bill of materials. The jars of one artifact for different platforms are one component. -->
+{
+  "bomFormat": "CycloneDX",
+  "specVersion": "1.5",
+  "version": 1,
+<#list dependencyMap as entry>
+<#if entry.getKey().artifactId == "akkord-launcher">
+  "metadata": {"component": {"type": "application", "name": "Akkord", "version": "${entry.getKey().version}"}},
+</#if>
+</#list>
+  "components": [
+<#list dependencyMap as entry>
+<#assign library = entry.getKey()/>
+    {
+      "type": "library",
+      "group": "${library.groupId}",
+      "name": "${library.artifactId}",
+      "version": "${library.version}",
+      "purl": "pkg:maven/${library.groupId}/${library.artifactId}@${library.version}",
+      "licenses": [<#list entry.getValue() as licence>{"license": {"name": "${licence?json_string}"}}<#sep>, </#list>]
+    }<#sep>,</#sep>
+</#list>
+  ]
+}
