@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Akkord's modules as they lie here, and the project that uses them, as if all were in a repository. */
 final class ThisBuild implements WorkspaceReader {
 
+    static final String VERSION = "0.4.0-SNAPSHOT";
+
     private static final Path ROOT = Path.of("../../..");
 
     private final WorkspaceRepository repository = new WorkspaceRepository("akkord");
@@ -39,6 +41,22 @@ final class ThisBuild implements WorkspaceReader {
             return new MavenXpp3Reader().read(text).getArtifactId();
         } catch (IOException | XmlPullParserException e) {
             throw new IllegalStateException(pom + " cannot be read", e);
+        }
+    }
+
+    /** Copies the POMs and the jars of this build into a folder, as {@code mvn install} would. */
+    void installInto(Path repository) throws IOException {
+        for (Map.Entry<String, Path> module : modules.entrySet()) {
+            String name = module.getKey() + "-" + VERSION;
+            Path folder = Files.createDirectories(
+                    repository.resolve("io/akkord").resolve(module.getKey()).resolve(VERSION));
+            Files.copy(module.getValue(), folder.resolve(name + ".pom"));
+            for (String jar : List.of(name + ".jar", name + "-client.jar")) {
+                Path built = module.getValue().resolveSibling("target").resolve(jar);
+                if (Files.exists(built)) {
+                    Files.copy(built, folder.resolve(jar));
+                }
+            }
         }
     }
 

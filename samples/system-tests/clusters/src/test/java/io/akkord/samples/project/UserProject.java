@@ -2,9 +2,6 @@ package io.akkord.samples.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import eu.maveniverse.maven.mima.context.Context;
-import eu.maveniverse.maven.mima.context.ContextOverrides;
-import eu.maveniverse.maven.mima.context.Runtimes;
 import io.akkord.cluster.process.JvmFlags;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,21 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
-import org.eclipse.aether.DefaultRepositorySystemSession;
-import org.eclipse.aether.artifact.Artifact;
-import org.eclipse.aether.artifact.DefaultArtifact;
-import org.eclipse.aether.collection.CollectRequest;
-import org.eclipse.aether.resolution.ArtifactDescriptorRequest;
-import org.eclipse.aether.resolution.ArtifactDescriptorResult;
-import org.eclipse.aether.resolution.ArtifactResult;
-import org.eclipse.aether.resolution.DependencyRequest;
-import org.eclipse.aether.util.artifact.JavaScopes;
-import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
 /**
  * A Maven project of somebody who has Akkord as a dependency, in {@code src/test/projects}. It gets the class path that Maven
@@ -72,36 +58,30 @@ final class UserProject {
 
     static UserProject resolve(Path project, Path directory) throws Exception {
         if (!CLASS_PATHS.containsKey(project)) {
-            CLASS_PATHS.put(project, classPath(project.resolve("pom.xml")));
+            CLASS_PATHS.put(project, new MavenResolver(project.resolve("pom.xml"), Map.of()).classPath());
         }
         return new UserProject(project.resolve("src/main/java"), directory, CLASS_PATHS.get(project));
     }
 
-    private static String classPath(Path pom) throws Exception {
-        try (Context maven = Runtimes.INSTANCE
-                .getRuntime()
-                .create(ContextOverrides.create().withUserSettings(true).build())) {
-            DefaultRepositorySystemSession session =
-                    new DefaultRepositorySystemSession(maven.repositorySystemSession());
-            session.setWorkspaceReader(new ThisBuild(pom));
-            Artifact itself = new DefaultArtifact("example", "program", "pom", "1.0");
-            ArtifactDescriptorResult described = maven.repositorySystem()
-                    .readArtifactDescriptor(
-                            session, new ArtifactDescriptorRequest(itself, maven.remoteRepositories(), ""));
-            CollectRequest wanted = new CollectRequest(
-                            described.getDependencies(), described.getManagedDependencies(), maven.remoteRepositories())
-                    .setRootArtifact(itself);
-            return maven
-                    .repositorySystem()
-                    .resolveDependencies(
-                            session,
-                            new DependencyRequest(wanted, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)))
-                    .getArtifactResults()
-                    .stream()
-                    .map(ArtifactResult::getArtifact)
-                    .map(artifact -> artifact.getFile().getAbsolutePath())
-                    .collect(Collectors.joining(":"));
+    /** Builds a copy of the project with the {@code gradle} on the {@code PATH}, and runs the start script that Gradle makes. */
+    static Run runWithGradle(String name, Path directory) throws Exception {
+        Path project = Path.of("src/test/projects", name);
+        try (Stream<Path> files = Files.walk(project)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, directory.resolve(project.relativize(file)));
+            }
         }
+        Path repository = directory.resolve("repository");
+        new ThisBuild(project.resolve("pom.xml")).installInto(repository);
+        UserProject copy = new UserProject(directory, directory, "");
+        Run gradle = copy.execute("gradle", "--no-daemon", "-q", "-Dmaven.repo.local=" + repository, "installDist");
+        Path script = directory.resolve("build/install/program/bin/program");
+        assertThat(script).as(gradle.err()).exists();
+        return copy.execute(script.toString());
+    }
+
+    private Run execute(String... command) throws IOException, InterruptedException {
+        return await(process(List.of(command)).start());
     }
 
     /** Adds options of Java for all later runs. */
@@ -246,12 +226,16 @@ final class UserProject {
         command.addAll(JvmFlags.QUICK.with("-Xmx300m").flags());
         command.addAll(javaOptions);
         words.forEach(command::add);
+        return process(command);
+    }
+
+    private ProcessBuilder process(List<String> command) {
         return new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectError(directory.resolve("err").toFile());
     }
 
-    private Run await(Process process) throws IOException, InterruptedException {
+    Run await(Process process) throws IOException, InterruptedException {
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();

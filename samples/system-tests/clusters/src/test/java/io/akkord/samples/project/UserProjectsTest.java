@@ -23,13 +23,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that have Akkord as a dependency: with nothing else, and beside what they had before. */
 final class UserProjectsTest {
 
-    /** SLF4J itself says so, once, to a program without logging. */
-    private static final String NO_LOGGING = "SLF4J(W)";
+    private static final String LEARNED = "[Total[city=Bonn, price=3.5]]\nimage saved: true\naccuracy: 1.0\n";
 
     private static final Pattern HEAVY_PACKAGES = Pattern.compile(
             "^(com.fasterxml.jackson.(databind.(ser|deser)|datatype|module)"
@@ -64,7 +65,7 @@ final class UserProjectsTest {
                 .withJavaOptions("-Xlog:class+load:file=loaded.log:none", "-Dakkord.measurements.limit=0")
                 .run();
         assertThat(run.out()).isEqualTo("Word[text=hello, length=5]\n");
-        assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+        assertThat(run.err()).isEmpty();
 
         List<String> loaded = Files.readAllLines(directory.resolve("loaded.log")).stream()
                 .filter(line -> line.contains(" source: file:") || line.matches("(io.akkord|akka|scala)\\..*"))
@@ -95,7 +96,7 @@ final class UserProjectsTest {
         assertThat(run.out())
                 .as(run.err())
                 .startsWith("500000\nWord[text=hello]\nas planned\nAkkord.local() starts a node");
-        assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+        assertThat(run.err()).isEmpty();
     }
 
     @Test
@@ -108,8 +109,48 @@ final class UserProjectsTest {
                 .containsOnlyOnce("guessed the format of")
                 .contains("sales.csv", "to override, set header");
         assertThat(run.err().lines())
-                .allMatch(line -> line.startsWith(NO_LOGGING)
-                        || line.matches("WARNING: .*|.*guessed.*|  .*; to override, set .*|"));
+                .allMatch(line -> line.matches("WARNING: .*|.*guessed.*|  .*; to override, set .*|"));
+    }
+
+    @Test
+    @Tag("release")
+    void aMavenProjectRunsTablesImagesAndANetwork() throws Exception {
+        Run run = UserProject.resolve("learning", directory)
+                .withJavaOptions("-Xmx1g")
+                .run();
+
+        assertThat(run.out()).as(run.err()).isEqualTo(LEARNED);
+        assertThat(run.err()).doesNotContain("does not load");
+    }
+
+    @Test
+    @Tag("release")
+    void aGradleProjectRunsTheSameWithTheSameNativeLibraries() throws Exception {
+        Run run = UserProject.runWithGradle("learning", directory);
+
+        assertThat(run.out()).as(run.err()).isEqualTo(LEARNED);
+        assertThat(run.err()).doesNotContain("does not load");
+        assertThat(UserProject.resolve("learning", directory).libraries())
+                .filteredOn(jar -> jar.matches(".*-(linux|macosx|windows)-.*"))
+                .isNotEmpty()
+                .allMatch(jar -> Files.exists(
+                        directory.resolve("build/install/program/lib").resolve(jar)));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void ctrlCEndsAProgramWithOneLineAndNoStackTrace() throws Exception {
+        UserProject project = UserProject.resolve("plain", directory);
+        ProcessBuilder command = project.compile("example.Waiting").get();
+        // A build in the background of a shell ignores the signal, and so would its children.
+        command.command().addAll(0, List.of("env", "--default-signal=INT"));
+        Process program = command.start();
+        assertThat(program.inputReader().readLine()).isEqualTo("running");
+
+        new ProcessBuilder("sh", "-c", "kill -INT " + program.pid()).start().waitFor();
+
+        assertThat(project.await(program).err()).isEqualTo("akkord: stopping after Ctrl-C\n");
+        assertThat(program.exitValue()).isEqualTo(130);
     }
 
     @Test
