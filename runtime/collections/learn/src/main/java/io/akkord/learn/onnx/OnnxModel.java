@@ -16,6 +16,7 @@ import io.akkord.learn.model.Predictor;
 import io.akkord.learn.onnx.format.OnnxCheck;
 import io.akkord.learn.onnx.format.OnnxEdits;
 import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.OnnxJar;
 import io.akkord.learn.onnx.internal.OnnxPredictor;
 import io.akkord.learn.onnx.internal.OnnxSignature;
 import io.akkord.learn.onnx.internal.StepExport;
@@ -86,6 +87,7 @@ public record OnnxModel(
             throw new LearnException("the ONNX file takes prepared features, and does not include these steps: " + steps
                     + "; load the directory that it was saved in");
         });
+        OnnxJar.require();
         OnnxSignature signature = OnnxSignature.of(parsed, Optional.empty());
         return new OnnxModel(signature.layout(), signature.target(), file, false);
     }
@@ -115,6 +117,7 @@ public record OnnxModel(
      * file unless its dimensions are dynamic.
      */
     public OnnxModel withImages(ImagePreprocessing preprocessing) {
+        OnnxJar.require();
         Optional<ImagePreprocessing> given = Optional.of(preprocessing);
         return new OnnxModel(
                 OnnxSignature.of(new OnnxFile(bytes), given).layout(),
@@ -136,6 +139,7 @@ public record OnnxModel(
             throw new LearnException(
                     "\"" + target.name() + "\" is a number, and a softmax is for classes; leave it out");
         }
+        OnnxJar.require();
         return OnnxSignature.of(new OnnxFile(bytes), images).rulesOutLogits()
                 ? this
                 : new OnnxModel(layout, target, bytes, true, images, learningCurve);
@@ -150,6 +154,7 @@ public record OnnxModel(
 
     @Override
     public Predictor predictor() {
+        OnnxJar.require();
         return new OnnxPredictor(this, new OnnxFile(bytes), givesScores, images);
     }
 

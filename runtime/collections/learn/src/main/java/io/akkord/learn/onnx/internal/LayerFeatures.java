@@ -34,6 +34,7 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     /** Runs the network once, because files rarely declare the shapes of their inner layers. */
     public static LayerFeatures of(byte[] network, ImagePreprocessing images) {
         OnnxCheck.requireSelfContained(network);
+        OnnxJar.require();
         try (OnnxSession session = new OnnxSession(new OnnxFile(network))) {
             Layout layout = session.inputs(Optional.of(images)).layout();
             int width = compute(session, images, new double[layout.width()]).length;
@@ -69,6 +70,7 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
 
     @Override
     public Rows apply(Rows rows) {
+        OnnxJar.require();
         EmbeddingCache cache = TaskEnvironment.current().shared(EmbeddingCache.class, EmbeddingCache::new);
         double[] all = Rows.allocate(rows.count(), width);
         for (int row = 0; row < rows.count(); row++) {
