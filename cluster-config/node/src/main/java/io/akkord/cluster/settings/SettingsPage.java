@@ -116,7 +116,7 @@ public final class SettingsPage {
 
             If your application has an Akka actor system, `Akkord.get(system)` starts a standalone node with the `akkord`
             settings of that system. To join a cluster instead, add a profile to the system's configuration, as in
-            `include "akkord/worker.conf"`, and list the coordinators in `akkord.join`.
+            `include required(classpath("akkord/worker.conf"))`, and list the coordinators in `akkord.join`.
             """;
 
     static final String TOO_LOW = "If the value is too low,";
