@@ -49,19 +49,10 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-persistence-query_${scala.binary.version}</artifactId>
     </dependency>
-    <!-- Before leveldb: it carries older copies of some of its classes, and the class path order decides. -->
+    <!-- The native engine, and the interfaces that the Java engine shares with it. -->
     <dependency>
       <groupId>org.fusesource.leveldbjni</groupId>
       <artifactId>leveldbjni-all</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.iq80.leveldb</groupId>
-      <artifactId>leveldb</artifactId>
-    </dependency>
-    <!-- Also looked for by the one before: the native LevelDB compresses what it writes. -->
-    <dependency>
-      <groupId>org.iq80.snappy</groupId>
-      <artifactId>snappy</artifactId>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

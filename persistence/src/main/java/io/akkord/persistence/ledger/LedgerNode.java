@@ -8,7 +8,9 @@ import akka.actor.typed.SpawnProtocol;
 import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.leveldb.LevelDbJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,18 +45,23 @@ public final class LedgerNode implements AutoCloseable {
             config.append(
                     """
                     journal-%d = ${akka.persistence.journal.leveldb} {
-                      dir = "%s", native = on, fsync = on, checksum = on
+                      class = %s
+                      dir = %s, fsync = on, checksum = on
                       replay-filter.mode = fail, recovery-event-timeout = 10s
                     }
                     """
-                            .formatted(i, journals.get(i)));
+                            .formatted(i, LevelDbJournal.class.getName(), quoted(journals.get(i))));
         }
-        config.append("akka.persistence.snapshot-store.local.dir = \"%s\"\n"
-                .formatted(journals.get(0).resolveSibling("snapshots")));
+        config.append("akka.persistence.snapshot-store.local.dir = %s\n"
+                .formatted(quoted(journals.get(0).resolveSibling("snapshots"))));
         Config parsed = ConfigFactory.parseString(config.toString())
                 .withFallback(ConfigFactory.defaultReference())
                 .resolve();
         return new LedgerNode(parsed);
+    }
+
+    private static String quoted(Path path) {
+        return ConfigUtil.quoteString(path.toString());
     }
 
     public static LedgerNode start(Path journal) {

@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.leveldb.file.FileNames;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.ReadFailures;
@@ -9,14 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.Options;
-import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /** The files of a LevelDB directory. */
 public final class LevelDbFiles {
@@ -89,22 +86,18 @@ public final class LevelDbFiles {
     static List<Path> data(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .filter(LevelDbFiles::isData)
+                    .filter(file -> FileNames.isData(file.getFileName().toString()))
                     .sorted()
                     .toList();
         }
-    }
-
-    private static boolean isData(Path file) {
-        String name = file.getFileName().toString();
-        return name.equals("CURRENT") || name.matches("MANIFEST-\\d+|\\d+\\.(log|sst|ldb)");
     }
 
     /** Whether there is data; fails if there is and CURRENT does not lead to it. */
     static boolean requireSane(Path directory) {
         try {
             List<Path> data = data(directory);
-            if (data.isEmpty()) {
+            // The first manifest is alone if the creation of the database was broken off.
+            if (data.isEmpty() || data.equals(List.of(directory.resolve(FileNames.FIRST_MANIFEST)))) {
                 return false;
             }
             Path current = directory.resolve("CURRENT");
@@ -171,32 +164,8 @@ public final class LevelDbFiles {
         }
     }
 
-    /** With the native LevelDB where it loads, as Akka should; else with the one in Java. */
+    /** Opens a directory for a tool. */
     static DB open(Path directory, Options options) throws IOException {
-        DBFactory factory = nativeProblem().isEmpty() ? JniDBFactory.factory : Iq80DBFactory.factory;
-        return factory.open(directory.toFile(), options);
-    }
-
-    /** Why the native library does not load; only the first failure has the cause, so it is kept. */
-    static Optional<String> nativeProblem() {
-        return NativeLibrary.PROBLEM;
-    }
-
-    private static final class NativeLibrary {
-        static final Optional<String> PROBLEM = load();
-
-        private static Optional<String> load() {
-            try {
-                return JniDBFactory.VERSION.isEmpty() ? Optional.of("it has no version") : Optional.empty();
-            } catch (LinkageError e) {
-                return Optional.of(lastReason(String.valueOf(e.getMessage())));
-            }
-        }
-
-        /** The loader lists every place that it tried; the last one is the copy that it unpacked. */
-        private static String lastReason(String message) {
-            String last = message.substring(message.lastIndexOf(", ") + 1).strip();
-            return last.endsWith("]") ? last.substring(0, last.length() - 1) : last;
-        }
+        return LevelDbEngine.ofThisMachine().open(directory, options);
     }
 }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.IntStream;
+import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.WriteBatch;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,11 @@ public final class LevelDbJournal extends LeveldbJournal {
         ActorRef journal = Persistence.get(system).journalFor(PLUGIN, settings);
         journal.tell(new BeforeSync(beforeSync), ActorRef.noSender());
         return new LevelDbIndex(journal);
+    }
+
+    @Override
+    public DBFactory leveldbFactory() {
+        return LevelDbEngine.choose(nativeLeveldb());
     }
 
     /** Akka's map of the ids is slow to build and can only grow, so it stays empty. */

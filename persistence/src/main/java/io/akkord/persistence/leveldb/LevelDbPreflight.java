@@ -19,7 +19,7 @@ import org.iq80.leveldb.Options;
  *
  * <p>Checks in this order: the directory and the one of its marks can be made; enough space is free; files can
  * be written and synced; no process
- * has it open; its files belong together; the native library loads; LevelDB opens it. It then restores the
+ * has it open; its files belong together; LevelDB opens it. It then restores the
  * marks that a crash has left unsynced. Takes a fraction of a second.
  */
 public final class LevelDbPreflight {
@@ -34,14 +34,14 @@ public final class LevelDbPreflight {
         check(directory, MIN_FREE_BYTES);
     }
 
-    /** As {@link #check(Path, long, boolean)}, with the native library. */
+    /** As {@link #check(Path, long, boolean)}, with the native library where it loads. */
     public static void check(Path directory, long minFreeBytes) {
         check(directory, minFreeBytes, true);
     }
 
     /**
      * @param minFreeBytes bytes that must be free on the directory's file system
-     * @param nativeLibrary whether the journal uses the native LevelDB, as {@code native} in Akka's settings says
+     * @param nativeLibrary whether the journal may use the native LevelDB, as {@code native} in Akka's settings says
      * @throws JournalUnavailableException with the first finding
      */
     public static void check(Path directory, long minFreeBytes, boolean nativeLibrary) {
@@ -63,7 +63,7 @@ public final class LevelDbPreflight {
         try {
             lock.handOver();
             lock.preloadMarks();
-            requireOpenable(directory, nativeLibrary);
+            requireOpenable(directory, LevelDbEngine.choose(nativeLibrary));
             return lock;
         } catch (RuntimeException e) {
             lock.close();
@@ -71,13 +71,9 @@ public final class LevelDbPreflight {
         }
     }
 
-    private static void requireOpenable(Path directory, boolean nativeLibrary) {
-        boolean hasData = LevelDbFiles.requireSane(directory);
-        if (nativeLibrary) {
-            loadNative();
-        }
-        if (hasData) {
-            open(directory);
+    private static void requireOpenable(Path directory, LevelDbEngine engine) {
+        if (LevelDbFiles.requireSane(directory)) {
+            open(directory, engine);
         }
     }
 
@@ -86,13 +82,10 @@ public final class LevelDbPreflight {
      *
      * @throws JournalUnavailableException with the first finding
      */
-    public static void inspect(Path directory, boolean nativeLibrary) {
+    public static void inspect(Path directory) {
         if (Files.isDirectory(directory)) {
             LevelDbFiles.requireClosed(directory);
             LevelDbFiles.requireSane(directory);
-        }
-        if (nativeLibrary) {
-            loadNative();
         }
     }
 
@@ -141,18 +134,9 @@ public final class LevelDbPreflight {
         }
     }
 
-    private static void loadNative() {
-        LevelDbFiles.nativeProblem().ifPresent(problem -> {
-            throw new JournalUnavailableException("the native LevelDB does not load from "
-                    + System.getProperty("java.io.tmpdir") + " on " + System.getProperty("os.arch") + ": " + problem
-                    + "; set java.io.tmpdir to a directory without noexec, or, on machines other than x86-64,"
-                    + " akka.persistence.journal.leveldb.native = off");
-        });
-    }
-
     /** Opens it as Akka does, and reads what Akka reads at once: the ids. Damage among the events is found per id. */
-    private static void open(Path directory) {
-        try (DB db = LevelDbFiles.open(directory, new Options().createIfMissing(false))) {
+    private static void open(Path directory, LevelDbEngine engine) {
+        try (DB db = engine.open(directory, new Options().createIfMissing(false))) {
             Set<String> unsynced = Set.copyOf(UnsyncedMarks.read(db).values());
             recoverMarks(
                     db, directory, LevelDbScan.names(db, unsynced::contains).keySet());

@@ -153,11 +153,20 @@ class LevelDbPreflightTest {
     }
 
     @Test
-    void aNativeLibraryThatDoesNotLoadIsNamedWithItsPlace() throws Exception {
-        assertThat(PreflightProcess.run(journal())).isEqualTo("fine");
+    void theJavaEngineTakesOverSilentlyWhereTheNativeLibraryCannotBeUnpacked() throws Exception {
+        write(1);
+
         assertThat(PreflightProcess.run(journal(), "-Djava.io.tmpdir=/nonexistent"))
-                .startsWith("the native LevelDB does not load from /nonexistent on ")
-                .endsWith("akka.persistence.journal.leveldb.native = off");
+                .endsWith("fine with JAVA")
+                .doesNotContainIgnoringCase("leveldb");
+    }
+
+    @Test
+    void aCreationThatWasBrokenOffIsBegunAgain() throws Exception {
+        Files.write(Files.createDirectories(journal()).resolve("MANIFEST-000001"), new byte[3]);
+
+        LevelDbPreflight.check(journal(), 0);
+        write(1);
     }
 
     @Test

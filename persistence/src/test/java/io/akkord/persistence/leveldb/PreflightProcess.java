@@ -14,7 +14,7 @@ public final class PreflightProcess {
     public static void main(String[] args) {
         try {
             LevelDbPreflight.check(Path.of(args[0]), 0, true);
-            System.out.println("fine");
+            System.out.println("fine with " + LevelDbEngine.ofThisMachine());
         } catch (JournalUnavailableException e) {
             System.out.println(e.getMessage());
         }

@@ -90,7 +90,7 @@ class JournalEditTest {
 
         assertThat(asking.answer)
                 .contains("is open in process " + ProcessHandle.current().pid());
-        assertThat(preflight()).isEqualTo("fine");
+        assertThat(preflight()).startsWith("fine");
         try (GraphJournal graphs = GraphJournal.open(journal)) {
             assertThat(graphs.history(ID).damage()).isEmpty();
             assertThat(graphs.history(ID).events()).hasSameSizeAs(events);

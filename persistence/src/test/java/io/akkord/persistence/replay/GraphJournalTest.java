@@ -9,6 +9,7 @@ import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.Ledger;
 import io.akkord.persistence.ledger.LedgerNode;
+import io.akkord.persistence.leveldb.LevelDbEngine;
 import io.akkord.persistence.manage.JournalRepair;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,7 +87,7 @@ class GraphJournalTest {
     }
 
     private void change(Change change) throws Exception {
-        try (DB db = JniDBFactory.factory.open(journal.toFile(), new Options())) {
+        try (DB db = LevelDbEngine.ofThisMachine().open(journal, new Options())) {
             change.to(db);
         }
     }

@@ -3,7 +3,6 @@ package io.akkord.persistence.leveldb.file;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,9 +46,8 @@ public final class EntryLocator {
     private static Optional<FilePosition> inLog(Path log, byte[] key) throws IOException {
         List<LogFile.Entry> entries = LogFile.read(log).entries();
         for (int i = entries.size() - 1; i >= 0; i--) {
-            boolean[] has = new boolean[1];
-            WriteBatches.keys(entries.get(i).bytes(), each -> has[0] |= Arrays.equals(each, key));
-            if (has[0]) {
+            List<KeyVersion> changes = Batch.decode(entries.get(i).bytes()).orElse(List.of());
+            if (changes.stream().anyMatch(each -> each.compareKeyTo(key) == 0)) {
                 return Optional.of(new FilePosition(
                         log.getFileName().toString(), entries.get(i).offset()));
             }

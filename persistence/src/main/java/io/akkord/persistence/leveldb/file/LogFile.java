@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,16 +15,17 @@ import java.util.List;
  * one piece, or a first, middle and last ones. Logs and manifests have it. What stands behind a bad piece in its block is
  * skipped, as LevelDB does.
  */
-final class LogFile {
+public final class LogFile {
 
     private static final int BLOCK = 32 * 1024;
     private static final int HEADER = 7;
     private static final int FULL = 1;
     private static final int FIRST = 2;
+    private static final int MIDDLE = 3;
     private static final int LAST = 4;
 
     /** One record and where it begins. */
-    record Entry(long offset, ByteBuffer bytes) {}
+    public record Entry(long offset, ByteBuffer bytes) {}
 
     private final String name;
     private final ByteBuffer bytes;
@@ -37,7 +39,7 @@ final class LogFile {
         this.bytes = bytes;
     }
 
-    static LogFile read(Path file) throws IOException {
+    public static LogFile read(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
         LogFile log = new LogFile(file.getFileName().toString(), bytes);
         int end = log.usedLength();
@@ -48,12 +50,39 @@ final class LogFile {
         return log;
     }
 
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return entries;
     }
 
-    List<FileDamage> damages() {
+    public List<FileDamage> damages() {
         return damages;
+    }
+
+    /** The bytes that append a record to a file of this length. */
+    public static byte[] encode(long fileLength, byte[] record) {
+        ByteBuffer out = ByteBuffer.allocate(record.length + HEADER * (record.length / (BLOCK - HEADER) + 3))
+                .order(ByteOrder.LITTLE_ENDIAN);
+        int done = 0;
+        for (boolean isFirst = true; isFirst || done < record.length; isFirst = false) {
+            int room = BLOCK - (int) ((fileLength + out.position()) % BLOCK);
+            if (room < HEADER) {
+                out.position(out.position() + room);
+                room = BLOCK;
+            }
+            int at = out.position();
+            int length = Math.min(room - HEADER, record.length - done);
+            out.putInt(0).putShort((short) length).put(type(isFirst, done + length == record.length));
+            out.put(record, done, length).putInt(at, MaskedCrc.of(out, at + 6, length + 1));
+            done += length;
+        }
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    private static byte type(boolean isFirst, boolean isLast) {
+        if (isFirst) {
+            return (byte) (isLast ? FULL : FIRST);
+        }
+        return (byte) (isLast ? LAST : MIDDLE);
     }
 
     /** LevelDB lengthens its log by zeroes in advance; they stay when the process dies. */

@@ -3,83 +3,169 @@ package io.akkord.persistence.leveldb.file;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What LevelDB's manifest says: which tables there are, how long they are, and from which log on logs count. */
-final class Manifest {
+public final class Manifest {
 
-    private final Map<Long, Long> tables = new TreeMap<>();
+    /** Tables have the levels from 0 to one less than this. */
+    public static final int LEVELS = 7;
+
+    // The tags of the fields, after LevelDB's version_edit.cc.
+    private static final int COMPARATOR = 1;
+    private static final int FIRST_LOG = 2;
+    private static final int NEXT_FILE = 3;
+    private static final int LAST_SEQUENCE = 4;
+    private static final int COMPACTED_UP_TO = 5;
+    private static final int DELETED_TABLE = 6;
+    private static final int NEW_TABLE = 7;
+    private static final int PREVIOUS_LOG = 9;
+
+    private final Map<Long, Table> tables = new TreeMap<>();
     private final List<FileDamage> damages = new ArrayList<>();
+    private boolean isFound;
+    private boolean overstatesSizes;
     private long firstLog;
     private long nextFile;
+    private long lastSequence;
 
     private Manifest() {}
 
-    static Manifest read(Path file) throws IOException {
+    /** Reads the manifest that {@code CURRENT} names. What is wrong with either file is among the {@link #damages}. */
+    public static Manifest of(Path directory) throws IOException {
         Manifest manifest = new Manifest();
-        LogFile log = LogFile.read(file);
-        manifest.damages.addAll(log.damages());
-        for (LogFile.Entry entry : log.entries()) {
-            try {
-                manifest.apply(entry.bytes());
-            } catch (BufferUnderflowException | IllegalArgumentException e) {
-                manifest.damages.add(FileDamage.at(
-                        file.getFileName().toString(), entry.offset(), "the record is not a manifest record"));
-            }
+        Path current = directory.resolve(FileNames.CURRENT);
+        if (Files.notExists(current)) {
+            return manifest.damaged(FileNames.CURRENT, 0, "the file is missing");
         }
-        if (manifest.nextFile == 0) {
-            manifest.damages.add(
-                    FileDamage.at(file.getFileName().toString(), 0, "it does not list the database's files"));
+        String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1).strip();
+        if (!FileNames.isManifest(name)) {
+            return manifest.damaged(FileNames.CURRENT, 0, "it does not name a manifest");
         }
+        if (Files.notExists(directory.resolve(name))) {
+            return manifest.damaged(name, 0, "the file is missing");
+        }
+        manifest.read(name, LogFile.read(directory.resolve(name)));
+        manifest.correctSizes(directory);
         return manifest;
     }
 
-    /** Numbers of the tables and their sizes in bytes. */
-    Map<Long, Long> tables() {
+    private Manifest damaged(String file, long offset, String what) {
+        damages.add(FileDamage.at(file, offset, what));
+        return this;
+    }
+
+    private void read(String name, LogFile log) {
+        isFound = true;
+        damages.addAll(log.damages());
+        for (LogFile.Entry entry : log.entries()) {
+            try {
+                apply(entry.bytes());
+            } catch (BufferUnderflowException | IllegalArgumentException e) {
+                damaged(name, entry.offset(), "the record is not a manifest record");
+            }
+        }
+        if (nextFile == 0) {
+            damaged(name, 0, "it does not list the database's files");
+        }
+    }
+
+    private void correctSizes(Path directory) throws IOException {
+        for (Map.Entry<Long, Table> each : tables.entrySet()) {
+            Table corrected = each.getValue().corrected(directory);
+            overstatesSizes |= corrected.size() != each.getValue().size();
+            each.setValue(corrected);
+        }
+    }
+
+    boolean isFound() {
+        return isFound;
+    }
+
+    /** Whether the file gives sizes that {@link #tables} has corrected. The native library cannot read those tables. */
+    public boolean overstatesSizes() {
+        return overstatesSizes;
+    }
+
+    /** The tables by their numbers. */
+    public Map<Long, Table> tables() {
         return tables;
     }
 
     /** Logs of lower numbers hold nothing any more. */
-    long firstLog() {
+    public long firstLog() {
         return firstLog;
     }
 
-    List<FileDamage> damages() {
+    public long nextFile() {
+        return nextFile;
+    }
+
+    /** No table has a later write. */
+    public long lastSequence() {
+        return lastSequence;
+    }
+
+    public List<FileDamage> damages() {
         return damages;
     }
 
-    /** Tags after LevelDB's version_edit.cc. */
     private void apply(ByteBuffer edit) {
         while (edit.hasRemaining()) {
             int tag = (int) Varints.next(edit);
             switch (tag) {
-                case 1 -> Varints.bytes(edit);
-                case 2 -> firstLog = Varints.next(edit);
-                case 3 -> nextFile = Varints.next(edit);
-                case 4, 9 -> Varints.next(edit);
-                case 5 -> {
-                    Varints.next(edit);
+                case COMPARATOR -> Varints.bytes(edit);
+                case FIRST_LOG -> firstLog = Varints.next(edit);
+                case NEXT_FILE -> nextFile = Varints.next(edit);
+                case LAST_SEQUENCE -> lastSequence = Varints.next(edit);
+                case PREVIOUS_LOG -> Varints.next(edit);
+                case COMPACTED_UP_TO -> {
+                    level(edit);
                     Varints.bytes(edit);
                 }
-                case 6 -> {
-                    Varints.next(edit);
-                    tables.remove(Varints.next(edit));
+                case DELETED_TABLE -> {
+                    int level = level(edit);
+                    tables.computeIfPresent(Varints.next(edit), (n, table) -> table.level() == level ? null : table);
                 }
-                case 7 -> newTable(edit);
+                case NEW_TABLE -> {
+                    Table table = new Table(level(edit), Varints.next(edit), Varints.next(edit), key(edit), key(edit));
+                    tables.put(table.number(), table);
+                }
                 default -> throw new IllegalArgumentException("tag " + tag);
             }
         }
     }
 
-    private void newTable(ByteBuffer edit) {
-        Varints.next(edit);
-        long number = Varints.next(edit);
-        tables.put(number, Varints.next(edit));
-        Varints.bytes(edit);
-        Varints.bytes(edit);
+    private static int level(ByteBuffer edit) {
+        long level = Varints.next(edit);
+        if (level < 0 || level >= LEVELS) {
+            throw new IllegalArgumentException("level " + level);
+        }
+        return (int) level;
+    }
+
+    private static KeyVersion key(ByteBuffer edit) {
+        return KeyVersion.of(Varints.bytes(edit), KeyVersion.NOTHING);
+    }
+
+    /** The content of a manifest that says everything in one record. */
+    public static byte[] encode(Collection<Table> tables, long firstLog, long nextFile, long lastSequence) {
+        Output out = new Output(1024);
+        out.varint(COMPARATOR).withLength("leveldb.BytewiseComparator".getBytes(StandardCharsets.US_ASCII));
+        out.varint(FIRST_LOG).varint(firstLog).varint(NEXT_FILE).varint(nextFile);
+        out.varint(LAST_SEQUENCE).varint(lastSequence);
+        for (Table table : tables) {
+            out.varint(NEW_TABLE).varint(table.level()).varint(table.number()).varint(table.size());
+            out.withLength(table.smallest().storedKey())
+                    .withLength(table.largest().storedKey());
+        }
+        return LogFile.encode(0, out.toBytes());
     }
 }

@@ -1,0 +1,42 @@
+package io.akkord.persistence.leveldb.engine;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Locks the file {@code LOCK} as the native library does, so each engine keeps the other out. */
+final class DirectoryLock {
+
+    /**
+     * Channels of files that this process had locked already. Closing one, or letting it be collected, would release that
+     * lock. The check before a node starts refuses such a journal earlier, so this stays empty as a rule.
+     */
+    private static final Queue<FileChannel> REFUSED = new ConcurrentLinkedQueue<>();
+
+    private DirectoryLock() {}
+
+    static Closeable take(Path directory) throws IOException {
+        Path file = directory.resolve("LOCK");
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (channel.tryLock() == null) {
+                throw new IOException(file + " is locked by another process");
+            }
+            return channel;
+        } catch (OverlappingFileLockException e) {
+            REFUSED.add(channel);
+            // With that cause the failure would count as damage.
+            IOException refusal = new IOException(file + " is locked by this process");
+            refusal.addSuppressed(e);
+            throw refusal;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+}
