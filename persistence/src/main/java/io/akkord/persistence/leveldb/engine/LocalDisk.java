@@ -55,9 +55,13 @@ final class LocalDisk implements Disk {
         }
     }
 
+    /** Windows cannot sync a directory, but stores a new name when its file is synced. */
     @Override
     public void rename(Path file, Path target) throws IOException {
         Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+        try (AsynchronousFileChannel renamed = AsynchronousFileChannel.open(target, StandardOpenOption.WRITE)) {
+            renamed.force(true);
+        }
     }
 
     @Override

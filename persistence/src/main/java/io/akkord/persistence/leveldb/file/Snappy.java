@@ -41,7 +41,8 @@ final class Snappy {
         int upper = first >>> 2;
         return switch (first & 3) {
             case LITERAL -> {
-                int length = 1 + (upper < LONGEST_SHORT_LITERAL ? upper : number(in, upper - LONGEST_SHORT_LITERAL + 1));
+                int length =
+                        1 + (upper < LONGEST_SHORT_LITERAL ? upper : number(in, upper - LONGEST_SHORT_LITERAL + 1));
                 in.get(plain, at, length);
                 yield length;
             }

@@ -32,7 +32,9 @@ record Workload(Random random, int keys, int longestValue) {
     private String value() {
         byte[] noise = new byte[random.nextInt(longestValue)];
         random.nextBytes(noise);
-        return random.nextBoolean() ? text(noise) : text(noise).substring(0, noise.length / 8).repeat(8);
+        return random.nextBoolean()
+                ? text(noise)
+                : text(noise).substring(0, noise.length / 8).repeat(8);
     }
 
     /** Adds some changes to a batch, and makes them in the oracle. */
