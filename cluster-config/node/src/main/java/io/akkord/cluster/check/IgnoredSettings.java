@@ -122,9 +122,10 @@ public final class IgnoredSettings {
     }
 
     private void journal() {
+        mention("the journal is safe with either engine. The setting can be removed", "journal.java-leveldb");
         database();
         if (hasDatabase()) {
-            warn("the journal is in PostgreSQL", "storage.snapshots", "journal.java-leveldb", "journal.min-free-space");
+            warn("the journal is in PostgreSQL", "storage.snapshots", "journal.min-free-space");
             mention("the journal is in PostgreSQL; only measurements are kept beside that path", "storage.journal");
         }
         replacedBy("akka.persistence.journal.leveldb.dir", "storage.journal");

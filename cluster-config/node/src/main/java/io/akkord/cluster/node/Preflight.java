@@ -25,7 +25,6 @@ import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.results.PostgresRows;
-import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,7 +154,8 @@ final class Preflight {
             return () -> {};
         }
         JournalEdit.finish(storage.journal());
-        return LevelDbPreflight.reserve(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan))::close;
+        boolean mayBeNative = plan.config().getBoolean("akka.persistence.journal.leveldb.native");
+        return LevelDbPreflight.reserve(storage.journal(), plan.minFreeSpace(), mayBeNative)::close;
     }
 
     /** The node's greeting says from the first moment whether the database holds results. */
@@ -173,21 +173,6 @@ final class Preflight {
         // This coordinator is the only one, and has no graphs yet.
         new TransientNotes(HighWaterMark.directoryBeside(storage.journal()))
                 .deleteResults(new CheckpointStore(storage.checkpoints()));
-    }
-
-    /** Whether it is the native one; the other must have been accepted. */
-    static boolean requireFitLevelDb(NodePlan plan) {
-        boolean nativeLibrary = plan.config().getBoolean("akka.persistence.journal.leveldb.native");
-        if (!nativeLibrary && !SettingsReader.acceptsJavaLevelDb(plan.config())) {
-            throw new JournalUnavailableException(
-                    "the journal " + plan.settings().storage().journal()
-                            + " would be kept by the LevelDB in Java, as there is no native one for "
-                            + System.getProperty("os.arch")
-                            + " or it is turned off: power loss could destroy acknowledged events. Keep the journal in"
-                            + " PostgreSQL (--profile postgresql), or accept the risk:"
-                            + " akkord.journal.java-leveldb = accept");
-        }
-        return nativeLibrary;
     }
 
     /**

@@ -178,7 +178,6 @@ public final class ConfigLayers {
         }
         Config resolved =
                 SettingsFiles.resolve(user.withFallback(set(SettingTable.ROLES.path(), new ArrayList<>(roles)))
-                        .withFallback(forThisProcessor())
                         .withFallback(withoutJacksonModules())
                         .withFallback(ClientArtifact.settings())
                         .withFallback(below)
@@ -261,14 +260,6 @@ public final class ConfigLayers {
             throw new SettingsException(key + " (" + Origins.of(entry.getValue())
                     + ") has a character that is not valid UTF-8; save the file as UTF-8");
         }
-    }
-
-    /** The native LevelDB is built for x86-64 only. */
-    private static Config forThisProcessor() {
-        Set<String> x64 = Set.of("amd64", "x86_64");
-        return x64.contains(System.getProperty("os.arch", ""))
-                ? ConfigFactory.empty()
-                : set("akka.persistence.journal.leveldb.native", "off");
     }
 
     /**

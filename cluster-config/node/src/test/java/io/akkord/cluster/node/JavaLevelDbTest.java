@@ -1,14 +1,12 @@
 package io.akkord.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
-import io.akkord.persistence.store.JournalUnavailableException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -22,21 +20,13 @@ class JavaLevelDbTest {
 
     private Config settings() {
         return ConfigFactory.parseString(
-                        "akka.persistence.journal.leveldb.native = off, akkord.directory = \"" + directory + "\"")
+                        "akka.persistence.journal.leveldb.native = off, akkord.journal.java-leveldb = refuse, akkord.directory = \""
+                                + directory + "\"")
                 .withFallback(ConfigFactory.load());
     }
 
     @Test
-    void aCoordinatorIsRefusedWithBothWaysOn() {
-        assertThatThrownBy(() -> AkkordNode.start(settings(), "coordinator"))
-                .isInstanceOf(JournalUnavailableException.class)
-                .hasMessageContaining("power loss could destroy acknowledged events")
-                .hasMessageContaining("--profile postgresql")
-                .hasMessageContaining("akkord.journal.java-leveldb = accept");
-    }
-
-    @Test
-    void aProgramThatIsItsOwnClusterRunsAndResumes() throws Exception {
+    void aProgramRunsAndResumesWhateverTheRetiredSettingSays() throws Exception {
         try (AkkordNode node = AkkordNode.start(settings(), "local")) {
             assertThat(node.akkord().compute(Task.call(Math::abs, -7)).intValue())
                     .isEqualTo(7);
