@@ -142,6 +142,7 @@
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
                 <exclude>io/akkord/persistence/chain/Chain.class</exclude>
                 <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
+                <exclude>io/akkord/persistence/store/PagedReadJournal*</exclude>
                 <exclude>io/akkord/persistence/store/Series*</exclude>
                 <exclude>io/akkord/persistence/store/Tombstone*</exclude>
                 <exclude>io/akkord/persistence/store/GraphIndex*</exclude>

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.iq80.leveldb.DB;
@@ -29,7 +30,7 @@ final class HistoryNumbers {
     static final LongAdder SYNCS = new LongAdder();
 
     private final DB db;
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
     private final Deque<Integer> free = new ArrayDeque<>();
 
     /** The numbers that were assigned, and whose entries no successful commit has stored yet. */
@@ -59,6 +60,7 @@ final class HistoryNumbers {
         });
     }
 
+    /** For any thread, because Akka may begin a replay on another one. */
     Optional<Integer> find(String persistenceId) {
         return Optional.ofNullable(numbers.get(persistenceId));
     }
@@ -139,8 +141,8 @@ final class HistoryNumbers {
             enter(batch, number, FREE + number);
         });
         commit(batch, options);
-        drops.addAndGet(onlyEvents.size());
         onlyEvents.keySet().forEach(id -> free.add(Objects.requireNonNull(numbers.remove(id))));
+        drops.addAndGet(onlyEvents.size());
     }
 
     /** How many histories were dropped so far; for any thread. */

@@ -2,33 +2,31 @@ package io.akkord.persistence.leveldb;
 
 import io.akkord.persistence.leveldb.engine.JavaLevelDb;
 import io.akkord.persistence.leveldb.file.Manifest;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.Options;
 import org.slf4j.LoggerFactory;
 
 /** The two engines that read and write a journal's files. Each opens what the other wrote. */
-public enum LevelDbEngine implements DBFactory {
+public enum LevelDbEngine {
     NATIVE {
         @Override
-        public DB open(File directory, Options options) throws IOException {
-            Manifest manifest = Manifest.of(directory.toPath());
+        public DB open(Path directory, Options options) throws IOException {
+            Manifest manifest = Manifest.of(directory);
             if (manifest.overstatesSizes() && manifest.damages().isEmpty()) {
                 // Opening writes a manifest with the true sizes.
                 JAVA.open(directory, options).close();
             }
-            return JniDBFactory.factory.open(directory, options);
+            return JniDBFactory.factory.open(directory.toFile(), options);
         }
     },
     JAVA {
         @Override
-        public DB open(File directory, Options options) throws IOException {
-            return JavaLevelDb.open(directory.toPath(), options);
+        public DB open(Path directory, Options options) throws IOException {
+            return JavaLevelDb.open(directory, options);
         }
     };
 
@@ -45,19 +43,7 @@ public enum LevelDbEngine implements DBFactory {
         return mayBeNative ? ofThisMachine() : JAVA;
     }
 
-    public DB open(Path directory, Options options) throws IOException {
-        return open(directory.toFile(), options);
-    }
-
-    @Override
-    public void destroy(File directory, Options options) {
-        throw new UnsupportedOperationException("an engine never destroys a journal");
-    }
-
-    @Override
-    public void repair(File directory, Options options) {
-        throw new UnsupportedOperationException("a journal is repaired by: akkord journal repair");
-    }
+    public abstract DB open(Path directory, Options options) throws IOException;
 
     private static final class NativeLibrary {
         static final boolean LOADS = load();

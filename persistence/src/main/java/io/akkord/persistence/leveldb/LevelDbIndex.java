@@ -50,10 +50,10 @@ final class LevelDbIndex implements GraphIndex {
 
         void runIn(LevelDbJournal journal) {
             try {
-                done.complete(work.with(journal, new IndexKeys(journal.leveldb())));
+                done.complete(work.with(journal, new IndexKeys(journal.db())));
             } catch (IOException | UncheckedIOException | DBException e) {
                 String message =
-                        "the index of the journal " + journal.leveldbDir() + " cannot be used: " + e.getMessage();
+                        "the index of the journal " + journal.directory() + " cannot be used: " + e.getMessage();
                 done.completeExceptionally(
                         ReadFailures.isDamage(e)
                                 ? new IndexUnusableException(message + "; run: akkord journal verify", e)
@@ -70,7 +70,7 @@ final class LevelDbIndex implements GraphIndex {
         this.actor = actor;
     }
 
-    private <T> CompletionStage<T> run(Work<T> work) {
+    <T> CompletionStage<T> run(Work<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         actor.tell(new Job<>(work, done), ActorRef.noSender());
         return done;
@@ -89,9 +89,9 @@ final class LevelDbIndex implements GraphIndex {
 
     private static <T> T write(LevelDbJournal journal, boolean isDurable, Function<WriteBatch, T> changes)
             throws IOException {
-        try (WriteBatch batch = journal.leveldb().createWriteBatch()) {
+        try (WriteBatch batch = journal.db().createWriteBatch()) {
             T result = changes.apply(batch);
-            journal.numbers().commit(batch, isDurable ? journal.leveldbWriteOptions() : new WriteOptions());
+            journal.numbers().commit(batch, isDurable ? journal.durably() : new WriteOptions());
             return result;
         }
     }
@@ -160,13 +160,13 @@ final class LevelDbIndex implements GraphIndex {
         String history = GraphHistories.idOf(graph);
         return run((journal, keys) -> {
             journal.writeWaitingOf(history);
-            return new StoredHistories(journal.leveldb(), journal.numbers()).page(history, from, most, mostBytes);
+            return new StoredHistories(journal.db(), journal.numbers()).page(history, from, most, mostBytes);
         });
     }
 
     private static StoredHistories histories(LevelDbJournal journal) {
         journal.writeWaiting();
-        return new StoredHistories(journal.leveldb(), journal.numbers());
+        return new StoredHistories(journal.db(), journal.numbers());
     }
 
     @Override
@@ -220,7 +220,7 @@ final class LevelDbIndex implements GraphIndex {
     }
 
     private static int forget(LevelDbJournal journal, List<Remnant> remnants) throws IOException {
-        histories(journal).forget(remnants, journal.leveldbWriteOptions());
+        histories(journal).forget(remnants, journal.durably());
         return remnants.size();
     }
 

@@ -1,13 +1,18 @@
 package io.akkord.persistence.leveldb;
 
 import akka.actor.ActorRef;
+import akka.actor.ClassicActorSystemProvider;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorSystem;
+import akka.dispatch.Futures;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.AtomicWrite;
 import akka.persistence.Persistence;
 import akka.persistence.PersistentRepr;
-import akka.persistence.journal.leveldb.LeveldbJournal;
+import akka.persistence.journal.Tagged;
+import akka.persistence.journal.japi.AsyncWriteJournal;
+import akka.serialization.Serialization;
+import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.persistence.chain.DirectWrite;
@@ -16,44 +21,30 @@ import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
-import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.stream.IntStream;
-import org.iq80.leveldb.DBFactory;
-import org.iq80.leveldb.DBIterator;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
-import org.jspecify.annotations.Nullable;
-import scala.Function1;
+import org.iq80.leveldb.WriteOptions;
 import scala.PartialFunction;
-import scala.collection.immutable.Seq;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
-import scala.util.Success;
-import scala.util.Try;
 
 /**
- * Akka's LevelDB journal, which writes what several graphs have for it together, and closes its database only when nobody reads
- * it any more.
- *
- * <p>Akka syncs the disk for each write, one after the other. Here the writes that came while the disk was busy are one batch with
- * one sync.
- *
- * <p>Akka reads on other threads than the journal actor's, and closes without asking them. LevelDB then frees what they
- * are reading, and the whole process dies of a memory fault: whoever stops a node while a graph recovers would lose the
- * program around it.
+ * The journal plugin for LevelDB, with the layout and the settings of Akka's own. The writes that came while the disk was busy are
+ * one batch with one sync. The states of graphs go into the same batch as their events. Tags are not stored.
  */
-@SuppressWarnings("deprecation") // Akka's newer versions will do without; docs/dependencies.md says why we keep it.
-public final class LevelDbJournal extends LeveldbJournal {
+public final class LevelDbJournal extends AsyncWriteJournal {
 
     static final String PLUGIN = "akka.persistence.journal.leveldb";
 
@@ -67,49 +58,65 @@ public final class LevelDbJournal extends LeveldbJournal {
 
     private record BeforeSync(Runnable action) implements NoSerializationVerificationNeeded {}
 
-    private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
+    private record Waiting(AtomicWrite write, List<byte[]> stored, Promise<Optional<Exception>> written) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
-    private List<AtomicWrite> writing = List.of();
-    private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final ChangedGraphs changed = new ChangedGraphs();
-    private volatile boolean closing;
-    private volatile @Nullable HistoryNumbers numbers;
-    private @Nullable UnsyncedMarks marks;
+    private final Serialization serialization =
+            SerializationExtension.get(context().system());
+    private final ExecutionContext replayDispatcher;
+    private final Path directory;
+    private final WriteOptions durably;
+    private final DB db;
+    private final Replays replays;
+    private final HistoryNumbers numbers;
+    private final UnsyncedMarks marks;
 
     /** For Akka; see {@link #start}. */
-    public LevelDbJournal(Config settings) {
-        super(settings);
+    public LevelDbJournal(Config settings) throws IOException {
+        replayDispatcher = context().system().dispatchers().lookup(settings.getString("replay-dispatcher"));
+        directory = Path.of(settings.getString("dir"));
+        durably = new WriteOptions().sync(settings.getBoolean("fsync"));
+        db = LevelDbEngine.choose(settings.getBoolean("native")).open(directory, new Options().createIfMissing(true));
+        replays = new Replays(db);
+        try {
+            numbers = new HistoryNumbers(db, LevelDbScan.names(db, any -> true));
+            marks = new UnsyncedMarks(
+                    db, directory, UnsyncedMarks.timer(context().system()));
+        } catch (RuntimeException e) {
+            db.close();
+            throw e;
+        }
     }
 
     /**
      * Makes this the actor behind {@code akka.persistence.journal.leveldb}. To be called before anything of the actor
-     * system persists: Akka starts a journal once. The setting {@code class} stays as it is, since Akka's read journal
-     * works with its own class only, and looks for it there.
+     * system persists: Akka starts a journal once.
      *
      * @param beforeSync runs in the journal's thread before that waits for the disk
      * @return the index of graphs in this journal
      */
     public static GraphIndex start(ActorSystem<?> system, Runnable beforeSync) {
-        Config settings = ConfigFactory.parseMap(Map.of(PLUGIN + ".class", LevelDbJournal.class.getName()));
-        ActorRef journal = Persistence.get(system).journalFor(PLUGIN, settings);
+        ActorRef journal = of(system);
         journal.tell(new BeforeSync(beforeSync), ActorRef.noSender());
         return new LevelDbIndex(journal);
     }
 
-    @Override
-    public DBFactory leveldbFactory() {
-        return LevelDbEngine.choose(nativeLeveldb());
+    static ActorRef of(ClassicActorSystemProvider system) {
+        Config settings = ConfigFactory.parseMap(Map.of(PLUGIN + ".class", LevelDbJournal.class.getName()));
+        return Persistence.get(system).journalFor(PLUGIN, settings);
     }
 
-    /** Akka's map of the ids is slow to build and can only grow, so it stays empty. */
-    @Override
-    public void preStart() {
-        super.preStart();
-        numbers = new HistoryNumbers(leveldb(), LevelDbScan.names(leveldb(), any -> true));
+    Path directory() {
+        return directory;
+    }
 
-        marks = new UnsyncedMarks(
-                leveldb(), leveldbDir().toPath(), UnsyncedMarks.timer(context().system()));
+    DB db() {
+        return db;
+    }
+
+    WriteOptions durably() {
+        return durably;
     }
 
     ChangedGraphs changed() {
@@ -117,64 +124,36 @@ public final class LevelDbJournal extends LeveldbJournal {
     }
 
     HistoryNumbers numbers() {
-        return Objects.requireNonNull(numbers);
-    }
-
-    @Override
-    public int numericId(String persistenceId) {
-        return numbers().find(persistenceId).orElseGet(() -> {
-            int number = numbers().assign(persistenceId);
-            newPersistenceIdAdded(persistenceId);
-            return number;
-        });
-    }
-
-    @Override
-    public boolean isNewPersistenceId(String persistenceId) {
-        return numbers().find(persistenceId).isEmpty();
-    }
-
-    @Override
-    public scala.collection.immutable.Set<String> allPersistenceIds() {
-        return CollectionConverters.asScala(numbers().ids()).toSet();
+        return numbers;
     }
 
     /** The number of the last event of an id, after all that was given to be written; 0 if it has none. */
     long lastEvent(String persistenceId) {
         writeWaitingOf(persistenceId);
-        return numbers().lastEvent(persistenceId);
+        return numbers.lastEvent(persistenceId);
     }
 
     /** A read of one history ends the group commit only if that history is part of it. */
     void writeWaitingOf(String persistenceId) {
-        if (waiting.stream().anyMatch(each -> each.messages()
-                .exists(it -> it.persistenceId().equals(persistenceId)))) {
+        if (waiting.stream().anyMatch(each -> each.write().persistenceId().equals(persistenceId))) {
             writeWaiting();
         }
-    }
-
-    /** Akka reads on another thread, and meanwhile the history may be deleted and its number given to another one. */
-    @Override
-    public Future<BoxedUnit> asyncReplayMessages(
-            String persistenceId, long from, long to, long most, Function1<PersistentRepr, BoxedUnit> receiver) {
-        if (isNewPersistenceId(persistenceId)) {
-            return Future.successful(BoxedUnit.UNIT);
-        }
-        long before = numbers().drops();
-        return super.asyncReplayMessages(
-                persistenceId,
-                from,
-                to,
-                most,
-                message ->
-                        numbers().drops() == before || message.persistenceId().equals(persistenceId)
-                                ? receiver.apply(message)
-                                : BoxedUnit.UNIT);
     }
 
     @Override
     public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
         DirectWrite.of(message).ifPresentOrElse(this::writeDirectly, () -> super.aroundReceive(receive, message));
+    }
+
+    @Override
+    public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
+        return ReceiveBuilder.create()
+                .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
+                .match(BeforeSync.class, hook -> numbers.beforeSync(hook.action()))
+                .match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
+                .match(LevelDbIndex.Job.class, job -> job.runIn(this))
+                .build()
+                .onMessage();
     }
 
     private void writeNewHistory(DirectWrite write) {
@@ -187,15 +166,13 @@ public final class LevelDbJournal extends LeveldbJournal {
     }
 
     private void writeDirectly(DirectWrite write) {
-        asyncWriteMessages(seq(List.of(write.events())))
+        enqueue(write.events())
                 .onComplete(
                         written -> {
                             if (written.isFailure()) {
                                 write.failed(written.failed().get());
-                            } else if (written.get().head().isFailure()) {
-                                write.rejected(written.get().head().failed().get());
                             } else {
-                                write.succeeded();
+                                written.get().ifPresentOrElse(write::rejected, write::succeeded);
                             }
                             return BoxedUnit.UNIT;
                         },
@@ -203,11 +180,25 @@ public final class LevelDbJournal extends LeveldbJournal {
     }
 
     @Override
-    public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> messages) {
+    public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+        List<Future<Optional<Exception>>> written = new ArrayList<>();
+        writes.forEach(write -> written.add(enqueue(write)));
+        return Futures.sequence(written, ExecutionContext.parasitic$.MODULE$);
+    }
+
+    /** The result has the reason if the write is rejected, and then nothing of it is stored. */
+    private Future<Optional<Exception>> enqueue(AtomicWrite write) {
+        List<byte[]> stored = new ArrayList<>();
+        try {
+            LevelDbScan.requireNoTag(write.persistenceId());
+            CollectionConverters.asJava(write.payload()).forEach(event -> stored.add(bytes(event)));
+        } catch (Exception e) {
+            return Future.successful(Optional.of(e));
+        }
         if (waiting.isEmpty()) {
             self().tell(Write.WHAT_WAITS, self());
         }
-        Waiting last = new Waiting(messages, Promise.apply());
+        Waiting last = new Waiting(write, stored, Promise.apply());
         waiting.add(last);
         if (waiting.size() >= MOST_AT_ONCE) {
             writeWaiting();
@@ -215,127 +206,74 @@ public final class LevelDbJournal extends LeveldbJournal {
         return last.written().future();
     }
 
-    @Override
-    public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
-        return ReceiveBuilder.create()
-                .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
-                .match(BeforeSync.class, hook -> numbers().beforeSync(hook.action()))
-                .match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
-                .match(LevelDbIndex.Job.class, job -> job.runIn(this))
-                .build()
-                .onMessage()
-                .orElse(super.receivePluginInternal());
+    private byte[] bytes(PersistentRepr given) {
+        PersistentRepr event = (given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given)
+                .withTimestamp(System.currentTimeMillis());
+        return StoredMessages.bytes(event)
+                .orElseGet(() -> serialization.serialize(event).get());
     }
 
+    /** A failure is everybody's: it is the disk's, or LevelDB's. */
     void writeWaiting() {
         if (waiting.isEmpty()) {
             return;
         }
-        List<Waiting> batch = List.copyOf(waiting);
+        List<Waiting> all = List.copyOf(waiting);
         waiting.clear();
-        List<AtomicWrite> all = new ArrayList<>();
-        batch.forEach(each -> all.addAll(CollectionConverters.asJava(each.messages())));
-        all.forEach(write -> numbers().invalidateCounter(write.persistenceId()));
-        Try<Seq<Try<BoxedUnit>>> written = write(all);
-        if (written.isSuccess() && written.get().forall(Try::isSuccess)) {
-            all.forEach(write -> numbers().cacheCounter(write.persistenceId(), write.highestSequenceNr()));
-        }
-        int from = 0;
-        for (Waiting each : batch) {
-            int end = from + each.messages().size();
-            each.written().complete(part(written, from, end));
-            from = end;
-        }
-    }
-
-    /** Akka writes in this thread, so it is done when this returns. */
-    private Try<Seq<Try<BoxedUnit>>> write(List<AtomicWrite> all) {
-        writing = all;
         try {
-            return super.asyncWriteMessages(seq(all)).value().get();
-        } finally {
-            writing = List.of();
-            Objects.requireNonNull(marks).batchEnded();
-        }
-    }
-
-    /** Akka makes one batch of what it is given. The states of graphs go into the same batch as their events. */
-    @Override
-    public <R> R withBatch(Function1<WriteBatch, R> body) {
-        try (WriteBatch batch = leveldb().createWriteBatch()) {
-            R result = body.apply(batch);
-            if (!writing.isEmpty()) {
-                List<?> outcomes = CollectionConverters.asJava((Seq<?>) result);
-                IntStream.range(0, writing.size())
-                        .filter(i -> outcomes.get(i) instanceof Success)
-                        .forEach(i -> index(writing.get(i), batch));
-            }
-            numbers().commit(batch, leveldbWriteOptions());
-            return result;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public byte[] persistentToBytes(PersistentRepr event) {
-        return StoredMessages.bytes(event).orElseGet(() -> super.persistentToBytes(event));
-    }
-
-    private void index(AtomicWrite write, WriteBatch batch) {
-        Objects.requireNonNull(marks).note(batch, write.persistenceId());
-        if (!GraphHistories.isGraph(write.persistenceId())) {
+            commit(all);
+        } catch (IOException | RuntimeException e) {
+            all.forEach(each -> each.written().failure(e));
             return;
         }
-        String key = GraphHistories.keyOf(write.persistenceId());
+        all.forEach(each ->
+                numbers.cacheCounter(each.write().persistenceId(), each.write().highestSequenceNr()));
+        all.forEach(each -> each.written().success(Optional.empty()));
+    }
+
+    private void commit(List<Waiting> all) throws IOException {
+        StoredHistories histories = new StoredHistories(db, numbers);
+        try (WriteBatch batch = db.createWriteBatch()) {
+            for (Waiting each : all) {
+                String id = each.write().persistenceId();
+                List<PersistentRepr> events =
+                        CollectionConverters.asJava(each.write().payload());
+                int i = 0;
+                for (PersistentRepr event : events) {
+                    histories.append(
+                            batch, id, event.sequenceNr(), each.stored().get(i++));
+                }
+                index(id, events, batch);
+            }
+            numbers.commit(batch, durably);
+        } finally {
+            marks.batchEnded();
+        }
+    }
+
+    private void index(String persistenceId, List<PersistentRepr> events, WriteBatch batch) {
+        marks.note(batch, persistenceId);
+        if (!GraphHistories.isGraph(persistenceId)) {
+            return;
+        }
+        String key = GraphHistories.keyOf(persistenceId);
         changed.note(key);
-        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+        for (PersistentRepr event : events) {
             if (event.payload() instanceof JournalRecord record) {
                 IndexedStates.enteredWith(record).ifPresent(state -> IndexKeys.put(batch::put, key, state));
             }
         }
     }
 
-    /** A failure is everybody's: it is the disk's, or LevelDB's. */
-    private static Try<Seq<Try<BoxedUnit>>> part(Try<Seq<Try<BoxedUnit>>> written, int from, int end) {
-        if (written.isFailure()) {
-            return written;
-        }
-        @SuppressWarnings("unchecked") // a stretch of it has the same elements
-        Seq<Try<BoxedUnit>> stretch = (Seq<Try<BoxedUnit>>) written.get().slice(from, end);
-        return new Success<>(stretch);
-    }
-
-    private static <T> Seq<T> seq(List<T> list) {
-        return CollectionConverters.asScala(list).toList();
-    }
-
     @Override
-    public Future<BoxedUnit> asyncDeleteMessagesTo(String persistenceId, long last) {
+    public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long last) {
         writeWaiting();
-        return super.asyncDeleteMessagesTo(persistenceId, last);
-    }
-
-    @Override
-    public void replayMessages(int id, long from, long to, long most, Function1<PersistentRepr, BoxedUnit> receiver) {
-        super.replayMessages(id, from, to, most, message -> {
-            requireOpen();
-            return receiver.apply(message);
-        });
-    }
-
-    @Override
-    @SuppressWarnings("unchecked") // While it starts, Akka reads only its map of the ids.
-    public <R> R withIterator(Function1<DBIterator, R> body) {
-        if (numbers == null) {
-            return (R) scala.collection.immutable.Map$.MODULE$.empty();
-        }
-        open.readLock().lock();
-        try {
-            requireOpen();
-            return super.withIterator(body);
-        } finally {
-            open.readLock().unlock();
+        try (WriteBatch batch = db.createWriteBatch()) {
+            new StoredHistories(db, numbers).deleteTo(batch, persistenceId, last);
+            numbers.commit(batch, durably);
+            return Future.successful(null);
+        } catch (IOException | RuntimeException e) {
+            return Futures.failed(e);
         }
     }
 
@@ -344,39 +282,42 @@ public final class LevelDbJournal extends LeveldbJournal {
      * replay, which must see what was given to be written before.
      */
     @Override
-    public Future<Object> asyncReadHighestSequenceNr(String persistenceId, long from) {
+    public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long from) {
         return Future.successful(lastEvent(persistenceId));
     }
 
+    /** Another thread reads, and meanwhile the history may be deleted and its number given to another one. */
     @Override
-    public long readHighestSequenceNr(int id) {
-        open.readLock().lock();
-        try {
-            requireOpen();
-            return super.readHighestSequenceNr(id);
-        } finally {
-            open.readLock().unlock();
+    public Future<Void> doAsyncReplayMessages(
+            String persistenceId, long from, long to, long most, Consumer<PersistentRepr> receiver) {
+        long before = numbers.drops();
+        Optional<Integer> number = numbers.find(persistenceId);
+        if (number.isEmpty()) {
+            return Future.successful(null);
         }
-    }
-
-    private void requireOpen() {
-        if (closing) {
-            throw new JournalUnavailableException("the journal is being closed, because its actor system stops");
-        }
+        LevelDbKey first = LevelDbKey.event(number.get(), Math.max(1, from));
+        return Futures.future(
+                () -> {
+                    replays.read(first, to, most, stored -> {
+                        PersistentRepr event = serialization
+                                .deserialize(stored, PersistentRepr.class)
+                                .get();
+                        if (numbers.drops() == before || event.persistenceId().equals(persistenceId)) {
+                            receiver.accept(event);
+                        }
+                    });
+                    return null;
+                },
+                replayDispatcher);
     }
 
     @Override
     public void postStop() {
-        closing = true;
-        open.writeLock().lock();
-        try {
-            if (marks != null) {
-                marks.close();
-            }
-        } finally {
-            // No reader is left, and later ones see that the journal is closing.
-            open.writeLock().unlock();
-            super.postStop();
+        try (db;
+                marks) {
+            replays.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -26,6 +26,13 @@ final class LevelDbScan {
 
     private LevelDbScan() {}
 
+    static void requireNoTag(String persistenceId) {
+        if (persistenceId.startsWith(TAG_PREFIX)) {
+            throw new IllegalArgumentException(
+                    "the persistence id " + persistenceId + " begins with " + TAG_PREFIX + ", which is reserved");
+        }
+    }
+
     /** All persistence ids with their numbers, in the order in which they first wrote. */
     static Map<String, Integer> ids(DB db) {
         return names(db, name -> !name.startsWith(TAG_PREFIX));

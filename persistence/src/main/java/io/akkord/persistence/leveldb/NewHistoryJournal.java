@@ -5,8 +5,6 @@ import akka.actor.ActorSystem;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.UntypedAbstractActor;
 import akka.persistence.JournalProtocol;
-import akka.persistence.Persistence;
-import com.typesafe.config.ConfigFactory;
 import io.akkord.persistence.chain.DirectWrite;
 
 /**
@@ -20,8 +18,7 @@ public final class NewHistoryJournal extends UntypedAbstractActor {
     /** A write of an entity that has not read its history. */
     record Write(DirectWrite write) implements NoSerializationVerificationNeeded {}
 
-    private final ActorRef journal =
-            Persistence.get(context().system()).journalFor(LevelDbJournal.PLUGIN, ConfigFactory.empty());
+    private final ActorRef journal = LevelDbJournal.of(context().system());
 
     /** The id of this plugin if the journal is LevelDB, and otherwise the empty id of the default plugin. */
     public static String pluginId(ActorSystem system) {

@@ -93,13 +93,28 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
     }
 
     void append(WriteBatch batch, Tombstone tombstone) {
-        int id = numbers.find(tombstone.history()).orElseGet(() -> numbers.assign(tombstone.history()));
-        long number = tombstone.event().sequenceNumber();
-        numbers.invalidateCounter(tombstone.history());
-        batch.put(LevelDbKey.event(id, number).toBytes(), StoredMessages.bytes(tombstone.history(), tombstone.event()));
+        String history = tombstone.history();
+        append(batch, history, tombstone.event().sequenceNumber(), StoredMessages.bytes(history, tombstone.event()));
+    }
+
+    void append(WriteBatch batch, String history, long number, byte[] stored) {
+        int id = numbers.find(history).orElseGet(() -> numbers.assign(history));
+        numbers.invalidateCounter(history);
+        batch.put(LevelDbKey.event(id, number).toBytes(), stored);
         batch.put(
                 LevelDbKey.counter(id).toBytes(),
                 ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
+    /** Deletes the events up to a number. Only the first one is read, so the others may be damaged. */
+    void deleteTo(WriteBatch batch, String history, long last) {
+        long end = Math.min(last, numbers.lastEvent(history));
+        scan(history, 1, (first, value) -> {
+            for (long number = first.sequenceNumber(); number <= end; number++) {
+                batch.delete(LevelDbKey.event(first.id(), number).toBytes());
+            }
+            return false;
+        });
     }
 
     /** Whether the history ends with this very tombstone. */

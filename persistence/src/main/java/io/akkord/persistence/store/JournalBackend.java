@@ -28,7 +28,7 @@ public enum JournalBackend {
 
     /** Path of Akka's settings for reading it by queries. */
     public String readJournal() {
-        return "akka.persistence.query.journal." + word();
+        return this == LEVELDB ? "akkord-leveldb-queries" : "akka.persistence.query.journal." + word();
     }
 
     /** Whether an actor system has its journal here. */

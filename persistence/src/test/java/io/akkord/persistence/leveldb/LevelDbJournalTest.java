@@ -16,6 +16,9 @@ import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
+import akka.persistence.journal.Tagged;
+import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.PersistenceQuery;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
@@ -23,6 +26,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import akka.serialization.SerializationExtension;
+import akka.stream.javadsl.Sink;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
@@ -30,12 +34,14 @@ import io.akkord.api.Results;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.JournalBackend;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -165,8 +171,7 @@ class LevelDbJournalTest {
                 for (String id : List.of("graph|a", "graph|b", "graph|c")) {
                     PersistentRepr event =
                             PersistentRepr.apply("note", journal.lastEvent(id) + 1, id, "", false, null, "writer");
-                    journal.asyncWriteMessages(CollectionConverters.asScala(List.of(AtomicWrite.apply(event)))
-                            .toList());
+                    journal.doAsyncWriteMessages(List.of(AtomicWrite.apply(event)));
                 }
                 return journal.lastEvent("graph|b");
             };
@@ -179,6 +184,37 @@ class LevelDbJournalTest {
 
             assertThat(last.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
             assertThat(HistoryNumbers.SYNCS.sum() - before).isEqualTo(1);
+        } finally {
+            end(system);
+        }
+    }
+
+    @Test
+    void queriesReadAcrossPagesWhatWasWrittenAndNotDeletedOrRejected() throws Exception {
+        ActorSystem<String> system = start(Behaviors.empty(), "");
+        try {
+            LevelDbIndex index = (LevelDbIndex) LevelDbJournal.start(system, () -> {});
+            Results.await(index.run((journal, keys) -> {
+                for (int number = 1; number <= 200; number++) {
+                    Object note = number == 9 ? new Object() : new Tagged("note", Set.of("tag"));
+                    journal.doAsyncWriteMessages(List.of(
+                            AtomicWrite.apply(PersistentRepr.apply(note, number, "notes", "", false, null, "writer"))));
+                }
+                return journal.doAsyncDeleteMessagesTo("notes", 7);
+            }));
+            LevelDbReadJournal queries = PersistenceQuery.get(system)
+                    .getReadJournalFor(LevelDbReadJournal.class, JournalBackend.LEVELDB.readJournal());
+
+            List<EventEnvelope> events = Results.await(
+                    queries.currentEventsByPersistenceId("notes", 0, 190).runWith(Sink.seq(), system));
+
+            assertThat(events).hasSize(182).allMatch(each -> each.event().equals("note") && each.timestamp() > 0);
+            assertThat(events)
+                    .extracting(EventEnvelope::sequenceNr)
+                    .startsWith(8L, 10L)
+                    .endsWith(190L);
+            assertThat(Results.await(queries.currentPersistenceIds().runWith(Sink.seq(), system)))
+                    .containsExactly("notes");
         } finally {
             end(system);
         }

@@ -19,7 +19,7 @@ final class Output {
     Output fixed(long number, int width) {
         reserve(width);
         for (int i = 0; i < width; i++) {
-            bytes[size++] = (byte) (number >>> 8 * i);
+            bytes[size++] = (byte) (number >>> (8 * i));
         }
         return this;
     }

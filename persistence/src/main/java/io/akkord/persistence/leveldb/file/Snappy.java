@@ -55,7 +55,7 @@ final class Snappy {
     private static int number(ByteBuffer in, int width) {
         int number = 0;
         for (int i = 0; i < width; i++) {
-            number |= (in.get() & 0xFF) << 8 * i;
+            number |= (in.get() & 0xFF) << (8 * i);
         }
         return number;
     }
@@ -82,7 +82,7 @@ final class Snappy {
         int done = 0;
         int at = 1;
         while (at <= plain.length - Integer.BYTES) {
-            int slot = words.getInt(at) * 0x9E3779B1 >>> Integer.SIZE - HASH_BITS;
+            int slot = (words.getInt(at) * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
             int earlier = seen[slot];
             seen[slot] = at;
             if (at - earlier <= FARTHEST_COPY && words.getInt(earlier) == words.getInt(at)) {
