@@ -33,9 +33,13 @@ public enum LevelDbEngine {
     /** The jar has libraries only for these. On other processors the JVM may print a warning before it refuses one. */
     private static final Set<String> X86 = Set.of("amd64", "x86_64", "x86", "i386");
 
-    /** The native library if it loads, and otherwise the Java engine. */
+    /** There the library fails at random with "Could not create random access file", once a database has some tables. */
+    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+
+    /** The native library if it loads and works here, and otherwise the Java engine. */
     public static LevelDbEngine ofThisMachine() {
-        return X86.contains(System.getProperty("os.arch", "")) && NativeLibrary.LOADS ? NATIVE : JAVA;
+        boolean isFit = !IS_WINDOWS && X86.contains(System.getProperty("os.arch", ""));
+        return isFit && NativeLibrary.LOADS ? NATIVE : JAVA;
     }
 
     /** @param mayBeNative the value of {@code native} in Akka's settings of the journal */

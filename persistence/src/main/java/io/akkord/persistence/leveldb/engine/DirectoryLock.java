@@ -16,7 +16,9 @@ final class DirectoryLock {
      * Channels of files that this process had locked already. Closing one, or letting it be collected, would release that
      * lock. The check before a node starts refuses such a journal earlier, so this stays empty as a rule.
      */
-    private static final Queue<FileChannel> REFUSED = new ConcurrentLinkedQueue<>();
+    private static final Queue<Refused> REFUSED = new ConcurrentLinkedQueue<>();
+
+    private record Refused(Path file, FileChannel channel) {}
 
     private DirectoryLock() {}
 
@@ -27,9 +29,9 @@ final class DirectoryLock {
             if (channel.tryLock() == null) {
                 throw new IOException(file + " is locked by another process");
             }
-            return channel;
+            return () -> release(file, channel);
         } catch (OverlappingFileLockException e) {
-            REFUSED.add(channel);
+            REFUSED.add(new Refused(file, channel));
             // With that cause the failure would count as damage.
             IOException refusal = new IOException(file + " is locked by this process");
             refusal.addSuppressed(e);
@@ -37,6 +39,19 @@ final class DirectoryLock {
         } catch (IOException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    private static void release(Path file, FileChannel channel) throws IOException {
+        if (!channel.isOpen()) {
+            return;
+        }
+        try (channel) {
+            for (Refused each : REFUSED) {
+                if (each.file().equals(file) && REFUSED.remove(each)) {
+                    each.channel().close();
+                }
+            }
         }
     }
 }
