@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -47,7 +48,7 @@ final class DirectoryLock {
             return;
         }
         try (channel) {
-            for (Refused each : REFUSED) {
+            for (Refused each : List.copyOf(REFUSED)) {
                 if (each.file().equals(file) && REFUSED.remove(each)) {
                     each.channel().close();
                 }
