@@ -79,8 +79,6 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <leveldbjni.version>1.8</leveldbjni.version>
-    <leveldb.version>0.12</leveldb.version>
-    <snappy.version>0.4</snappy.version>
     <hikaricp.version>4.0.3</hikaricp.version>
     <akka-management.version>1.4.0</akka-management.version>
     <akka-http.version>10.5.3</akka-http.version>
@@ -333,11 +331,6 @@
         <version>${leveldbjni.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.iq80.leveldb</groupId>
-        <artifactId>leveldb</artifactId>
-        <version>${leveldb.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
@@ -347,11 +340,6 @@
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
         <version>${snappy-java.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.iq80.snappy</groupId>
-        <artifactId>snappy</artifactId>
-        <version>${snappy.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>

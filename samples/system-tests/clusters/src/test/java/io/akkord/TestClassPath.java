@@ -17,7 +17,6 @@ public final class TestClassPath {
             "info/picocli",
             "org/agrona",
             "org/fusesource",
-            "org/iq80",
             "org/postgresql",
             "org/reactivestreams",
             "org/scala-lang",

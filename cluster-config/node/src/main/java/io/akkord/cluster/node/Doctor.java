@@ -228,7 +228,6 @@ public final class Doctor {
         Finding writable = MachineCheck.writable(Check.JOURNAL, "akkord.storage.journal", journal);
         return writable.isFailure() || nodeRuns
                 ? writable
-                : Check.JOURNAL.of(
-                        () -> LevelDbPreflight.inspect(journal, Preflight.requireFitLevelDb(plan)), writable.text());
+                : Check.JOURNAL.of(() -> LevelDbPreflight.inspect(journal), writable.text());
     }
 }

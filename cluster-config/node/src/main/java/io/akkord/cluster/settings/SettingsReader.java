@@ -97,11 +97,6 @@ public final class SettingsReader {
         return new CheckedConfig(config).choice(SettingTable.LOCAL_RESUME);
     }
 
-    /** Whether a journal may be kept by the LevelDB in Java, which is weaker than the native one. */
-    public static boolean acceptsJavaLevelDb(Config config) {
-        return new CheckedConfig(config).choice(SettingTable.JAVA_LEVELDB).equals("accept");
-    }
-
     /** Returns the pool, the priority and the weight of a program's graphs. The defaults count as not set. */
     public static Sharing sharing(Config config) {
         CheckedConfig checked = new CheckedConfig(config);

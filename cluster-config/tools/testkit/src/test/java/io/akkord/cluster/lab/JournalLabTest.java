@@ -44,11 +44,24 @@ class JournalLabTest {
     }
 
     @Test
+    void theJavaEngineHidesNoFaultEither() throws Exception {
+        String processor = System.setProperty("os.arch", "aarch64");
+        try {
+            List<Specimen> all = new ArrayList<>();
+            JournalLab.open(scratch, 7).run(1000, MUTANTS / 3, all::add);
+            assertThat(all).isNotEmpty().allMatch(each -> each.failure().isEmpty());
+        } finally {
+            System.setProperty("os.arch", processor);
+        }
+    }
+
+    @Test
     void aTailThatNobodyWasToldOfMayBeLost() throws Exception {
         LabJournal original = LabJournal.write(Files.createDirectory(scratch.resolve("original")), 1, 20, 4, 3);
         Path copy = original.copyTo(scratch.resolve("copy"));
         Path log = log(copy);
-        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), (int) Files.size(log) - 40));
+        // The last 63 bytes may delete the notes about unsynced marks.
+        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), (int) Files.size(log) - 100));
 
         Mutation mutation = new Mutation(0, Mutation.Kind.TRUNCATE, log, 0, 0);
         assertThat(new Examination(original, copy, mutation).offline().values())
