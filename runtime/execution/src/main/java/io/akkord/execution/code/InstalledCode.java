@@ -14,12 +14,6 @@ import io.akkord.execution.value.ValueCodec;
  */
 record InstalledCode(OperationResolver resolver, ValueCodec codec, String hindrance) implements GraphCode {
 
-    /** @param version the {@link io.akkord.core.graph.ClusterVersion} whose formats results may have */
-    InstalledCode writing(int version) {
-        ValueCodec wanted = codec.forCluster(version);
-        return wanted == codec ? this : new InstalledCode(resolver, wanted, hindrance);
-    }
-
     InstalledCode because(String reason) {
         return new InstalledCode(resolver, codec, reason);
     }

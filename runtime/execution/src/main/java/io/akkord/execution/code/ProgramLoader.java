@@ -1,8 +1,8 @@
 package io.akkord.execution.code;
 
 import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.convert.Serializers;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -30,15 +30,17 @@ final class ProgramLoader extends URLClassLoader {
     private volatile boolean fetched;
 
     /** Code that runs can call anything: a list would forbid it nothing. */
-    final ValueCodec codec = new ValueCodec(AllowList.everything(), this);
+    final ValueCodec codec;
 
-    final OperationResolver resolver = new OperationResolver(AllowList.everything(), this, codec);
+    final Resolvers resolvers;
 
-    ProgramLoader(String hash, SharedCode shared, CodeStore kept, ClassLoader worker) {
+    ProgramLoader(String hash, WorkerCode.Stores stores, ClassLoader worker, Serializers.Source serializers) {
         super(new URL[0], worker);
         this.hash = hash;
-        this.shared = shared;
-        this.kept = kept;
+        this.shared = stores.shared();
+        this.kept = stores.kept();
+        this.codec = new ValueCodec(AllowList.everything(), this, serializers);
+        this.resolvers = Resolvers.of(AllowList.everything(), this, codec);
     }
 
     /** All jars or none: a class of one that is missing would be taken from the next. Tried again after a failure. */

@@ -18,7 +18,7 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
 
     @Override
     public OperationResolver resolver() {
-        return loader.resolver;
+        return loader.resolvers.forGraph(program.readableVersion());
     }
 
     @Override
@@ -30,12 +30,12 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
     @Override
     public ResolvedOperation resolve(OperationSpec spec) {
         loader.fetch();
-        loader.resolver.verify(spec).ifPresent(difference -> {
+        resolver().verify(spec).ifPresent(difference -> {
             throw new OperationMissingException(
                     difference
                             + ". A graph keeps the code that was sent with its first tasks; submit other code as another graph");
         });
-        return loader.resolver.resolve(spec);
+        return resolver().resolve(spec);
     }
 
     /** Asked under the worker's lock, where nobody waits for jars. */
@@ -46,7 +46,7 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
             return InstanceReferences.MISSING;
         }
         if (isReplacement() && loader.isFetched()) {
-            return loader.resolver.presentFingerprint(spec);
+            return resolver().presentFingerprint(spec);
         }
         return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
                 ? 0

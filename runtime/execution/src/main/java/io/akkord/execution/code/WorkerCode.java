@@ -2,9 +2,9 @@ package io.akkord.execution.code;
 
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.convert.Serializers;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,7 +34,9 @@ public final class WorkerCode {
     private final AllowList allowed;
     private final ClassLoader classPath;
     private final @Nullable Stores stores;
-    private final InstalledCode own;
+    private final ValueCodec codec;
+    private final Resolvers resolvers;
+    private final Serializers.Source serializers;
 
     /** Weak, so that a program keeps its loader for as long as there is any object of it, and no longer. */
     private final Map<String, WeakReference<ProgramLoader>> loaders = new HashMap<>();
@@ -44,16 +46,24 @@ public final class WorkerCode {
 
     /** @param stores null for a worker that takes no code */
     public WorkerCode(AllowList allowed, ClassLoader classPath, @Nullable Stores stores) {
+        this(allowed, classPath, stores, Serializers.Source.DEFAULT);
+    }
+
+    /** As above, with the serializers of a node. */
+    public WorkerCode(
+            AllowList allowed, ClassLoader classPath, @Nullable Stores stores, Serializers.Source serializers) {
+        this.serializers = serializers;
         this.allowed = allowed;
         this.classPath = classPath;
         this.stores = stores;
-        ValueCodec codec = new ValueCodec(allowed, classPath).forCluster(ProgramCode.NONE.readableVersion());
-        this.own = new InstalledCode(new OperationResolver(allowed, classPath, codec), codec, "");
+        this.codec = new ValueCodec(allowed, classPath, serializers);
+        this.resolvers = Resolvers.of(allowed, classPath, codec);
     }
 
     /** The classes for a graph of this program; reads no jar that was sent. */
     public synchronized GraphCode of(ProgramCode program) {
-        InstalledCode installed = own.writing(program.readableVersion());
+        int version = program.readableVersion();
+        InstalledCode installed = new InstalledCode(resolvers.forGraph(version), codec.forCluster(version), "");
         ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
         if (program.classes().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;
@@ -88,7 +98,7 @@ public final class WorkerCode {
         ProgramLoader loader = known == null ? null : known.get();
         if (loader == null) {
 
-            loader = new ProgramLoader(hash, from.shared(), from.kept(), classPath);
+            loader = new ProgramLoader(hash, from, classPath, serializers);
             loaders.values().removeIf(each -> each.get() == null);
             loaders.put(hash, new WeakReference<>(loader));
         }

@@ -10,6 +10,7 @@ import io.akkord.execution.value.layout.BeanMigration;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Layout;
 import io.akkord.execution.value.layout.StoredType;
+import io.akkord.execution.value.state.HiddenState;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.io.IOException;
@@ -38,8 +39,8 @@ final class BeanForm {
 
     private BeanForm(Class<?> type) {
         this.type = type;
-        this.described = TypeNames.describe(type);
-        this.isPlain = BeanTypes.isPlain(type);
+        this.described = Forms.describe(type);
+        this.isPlain = BeanTypes.isPlain(type) && !HiddenState.of(type).mayBeLost();
         this.isUnknown = BeanTypes.isLost(type);
     }
 
@@ -47,6 +48,9 @@ final class BeanForm {
         BeanForm form = new BeanForm(type);
         boolean isOfLibrary = StableNames.isOfLibrary(type);
         return (out, value) -> {
+            if (SingletonForm.writeConstant(out, value, form.described)) {
+                return;
+            }
             byte[] fields = form.encode(out, value);
             if (fields == null) {
                 FieldForm.of(type).write(out, value);
@@ -97,7 +101,7 @@ final class BeanForm {
             throw in.damaged(type.getName() + " cannot be decoded from fields on this node");
         }
         try {
-            return read(in, fields, type);
+            return SingletonForm.resolved(in, read(in, fields, type));
         } catch (IOException e) {
             throw new UndecodableException(
                     "a value of class " + type.getName() + " cannot be decoded: " + firstLine(e)

@@ -101,6 +101,9 @@ final class CollectionForms {
             if (out.keepsRules() && writeRule(out, rule, value)) {
                 return;
             }
+            if (out.isStrict() && !rule.text().isEmpty() && rule.kind() != Rule.Kind.DOUBTFUL) {
+                throw refusal(value, rule.text());
+            }
             if (!rule.text().isEmpty() && !hasWarned.getAndSet(true)) {
                 LoggerFactory.getLogger(ValueCodec.class)
                         .warn(

@@ -15,7 +15,7 @@ final class EnumForm {
 
     static Form of(Class<?> constantClass) {
         Class<?> type = constantClass.isEnum() ? constantClass : constantClass.getSuperclass();
-        byte[] described = TypeNames.describe(type);
+        byte[] described = Forms.describe(type);
         return (out, value) -> {
             out.oneByte(Tags.ENUM);
             out.type(type, described);

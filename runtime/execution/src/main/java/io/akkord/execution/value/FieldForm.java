@@ -7,7 +7,9 @@ import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.layout.Migration;
 import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.rules.CollectionRules;
+import io.akkord.execution.value.state.HiddenState;
 import io.akkord.execution.value.type.CollectionCoercion;
+import io.akkord.execution.value.type.DeclaredType;
 import io.akkord.execution.value.type.Instances;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
@@ -50,12 +52,14 @@ final class FieldForm {
     /** Of lists that are declared with a scalar type, that type. */
     private final @Nullable Class<?>[] elements;
 
+    private final @Nullable DeclaredType[] narrow;
+    private final HiddenState hidden;
     private final Members members;
     private final IntFunction<String> places = this::describe;
 
     private FieldForm(Class<?> type) {
         this.type = type;
-        this.described = TypeNames.describe(type);
+        this.described = Forms.describe(type);
         this.fields = fields(type);
         this.getters = new MethodHandle[fields.size()];
         this.setters = new MethodHandle[fields.size()];
@@ -72,6 +76,9 @@ final class FieldForm {
             throw new Unencodable(RefusedClasses.closed(type));
         }
         this.elements = fields.stream().map(BeanTypes::plainElement).toArray(Class<?>[]::new);
+        this.narrow =
+                fields.stream().map(Field::getGenericType).map(DeclaredType::of).toArray(DeclaredType[]::new);
+        this.hidden = HiddenState.of(type);
         this.instances = Instances.of(type);
         this.members = new Members(Tags.FIELDS, type, fields);
     }
@@ -85,7 +92,7 @@ final class FieldForm {
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
             if (RefusedClasses.isJdk(each)) {
                 throw new Unencodable(type.getName() + " cannot be encoded, because it extends " + each.getName()
-                        + "; pass a record of the values that the operation needs");
+                        + "; pass a record of the values that the operation needs, or register a TypeCodec for it");
             }
             List<Field> own = Arrays.stream(each.getDeclaredFields())
                     .filter(BeanTypes::isState)
@@ -94,12 +101,21 @@ final class FieldForm {
             all.addAll(0, own);
         }
         if (all.isEmpty()) {
-            throw new Unencodable(type.getName() + " cannot be encoded; it has no fields: make it an enum or a record");
+            throw new Unencodable(
+                    type.getName()
+                            + " cannot be encoded; it has no fields: make it an enum or a record, or register a TypeCodec for it");
         }
         return all;
     }
 
     void write(ValueWriter out, Object value) {
+        String lost = hidden.lostByFields(value);
+        if (lost != null) {
+            out.inexact(
+                    type,
+                    "it needs its transient field " + lost + ", which its copy would lack; register a TypeCodec"
+                            + " for it, or annotate the field with @JsonIgnore if the copy does not need it");
+        }
         out.enter(members);
         out.oneByte(Tags.FIELDS);
         out.type(type, described);
@@ -110,6 +126,7 @@ final class FieldForm {
                 Object member = get(i, value);
                 if (!refersBack[i] || !out.backReference(member)) {
                     Forms.write(out, member);
+                    Forms.requireFit(out, member, narrow[i]);
                 }
             } catch (Unencodable refused) {
                 throw refused.below("." + fields.get(i).getName());
@@ -170,6 +187,7 @@ final class FieldForm {
         FieldForm form = of(type);
         Migration migration = in.migration(stored, form.members, shape);
         Object made = form.instances.next();
+        int backReferences = in.backReferences();
         in.beginFields(made);
         if (migration == null) {
             form.readFields(in, made);
@@ -177,12 +195,13 @@ final class FieldForm {
             form.migrate(migration, in.members(migration), made);
         }
         in.endFields();
-        return made;
+        return in.backReferences() == backReferences ? SingletonForm.resolved(in, made) : made;
     }
 
     private void readFields(ValueReader in, Object made) {
         for (int i = 0; i < setters.length; i++) {
-            set(i, made, CollectionCoercion.fit(fields.get(i).getType(), in.member(members), places, i));
+            Object member = DeclaredType.fit(narrow[i], in.member(members));
+            set(i, made, CollectionCoercion.fit(fields.get(i).getType(), member, places, i));
         }
     }
 

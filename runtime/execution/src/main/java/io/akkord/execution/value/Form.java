@@ -9,6 +9,11 @@ interface Form {
     /** Throws {@link Unencodable}. */
     void write(ValueWriter out, Object value);
 
+    /** Returns the form that writes for this writer. Choosing it beforehand keeps the stack flat for deeply nested values. */
+    default Form chosenBy(ValueWriter out) {
+        return this;
+    }
+
     /** Reads what follows a tag. */
     interface Reading {
         @Nullable

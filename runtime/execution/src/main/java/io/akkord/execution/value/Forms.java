@@ -2,7 +2,10 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
 import io.akkord.api.Portable;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.convert.Converters;
+import io.akkord.execution.value.type.DeclaredType;
 import io.akkord.execution.value.type.Unencodable;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -82,6 +85,8 @@ final class Forms {
         TABLE.add(Tags.FIELDS, FieldForm::read);
         TABLE.add(Tags.BACK_REFERENCE, ValueReader::backReference);
         TABLE.add(Tags.SINGLETON, SingletonForm::read);
+        TABLE.add(Tags.CONSTANT, SingletonForm::readConstant);
+        TABLE.add(Tags.CONVERTED, ConvertedForm::read);
         TABLE.add(Tags.PORTABLE, Portable.class, ValueWriter::function, in -> Portable.named(in.bytes()));
     }
 
@@ -105,7 +110,9 @@ final class Forms {
     private static final ClassValue<Form> FORMS = new ClassValue<>() {
         @Override
         protected Form computeValue(Class<?> type) {
-            return choose(type);
+            return TABLE.byClass.containsKey(type) || type.isArray() || !isConvertible(type)
+                    ? choose(type)
+                    : new ConvertedForm(type, () -> choose(type));
         }
     };
 
@@ -121,8 +128,36 @@ final class Forms {
             INTEGERS.write(out, value);
         } else {
             out.requireNoInstance(value);
-            FORMS.get(value.getClass()).write(out, value);
+            FORMS.get(value.getClass()).chosenBy(out).write(out, value);
         }
+    }
+
+    /** Refuses a member that was written if its copy would not fit its declared type. */
+    static void requireFit(ValueWriter out, @Nullable Object value, @Nullable DeclaredType declared) {
+        if (declared != null) {
+            declared.require(value, out::restores);
+        }
+    }
+
+    /** The classes of the JDK that have a form keep it. */
+    private static boolean isConvertible(Class<?> type) {
+        return Converters.mayConvert(type)
+                && !(RefusedClasses.isJdk(type)
+                        && (Rare.TABLE.byClass.containsKey(type)
+                                || ZoneId.class.isAssignableFrom(type)
+                                || Rare.TABLE.ofKind(type) != null));
+    }
+
+    /** How a class is named in an encoded value: the name, and for a record a number that changes with its components. */
+    static byte[] describe(Class<?> type) {
+        return describe(type, type.isRecord() ? RecordForm.of(type).releasedShape() : 0);
+    }
+
+    static byte[] describe(Class<?> type, int shape) {
+        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        out.text(StableNames.of(type));
+        out.fixedInt(shape);
+        return out.toBytes();
     }
 
     static Form.@Nullable Reading reading(int tag) {

@@ -59,6 +59,25 @@ final class KeyOrder {
         }
     }
 
+    /** Returns a copy of a hash table that has such an order, and any other collection or map as it is. */
+    static Object arranged(ValueWriter out, Object collection) {
+        if (collection instanceof Set<?> set && of(set) == Kind.HASHES) {
+            return new LinkedHashSet<>(sorted(out, set));
+        }
+        if (collection instanceof Map<?, ?> map && of(map) == Kind.HASHES) {
+            Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+            sorted(out, map.keySet()).forEach(key -> copy.put(key, map.get(key)));
+            return copy;
+        }
+        return collection;
+    }
+
+    private static List<@Nullable Object> sorted(ValueWriter out, Set<?> set) {
+        @Nullable Object[] keys = set.toArray();
+        sort(out, keys, key -> key);
+        return Arrays.asList(keys);
+    }
+
     private static boolean isHashed(Class<?> type) {
         String name = type.getName();
         return (HashMap.class.isAssignableFrom(type) && !LinkedHashMap.class.isAssignableFrom(type))

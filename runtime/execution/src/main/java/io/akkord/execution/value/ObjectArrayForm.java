@@ -2,6 +2,8 @@ package io.akkord.execution.value;
 
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.StoredType;
+import io.akkord.execution.value.type.CollectionCoercion;
+import io.akkord.execution.value.type.DeclaredType;
 import io.akkord.execution.value.type.Unencodable;
 import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,8 @@ final class ObjectArrayForm {
 
     static Form of(Class<?> arrayClass) {
         Class<?> element = arrayClass.getComponentType();
-        byte[] described = TypeNames.describe(element);
+        byte[] described = Forms.describe(element);
+        DeclaredType declared = DeclaredType.of(element);
         return (out, value) -> {
             @Nullable Object[] elements = (@Nullable Object[]) value;
             out.enter();
@@ -23,6 +26,7 @@ final class ObjectArrayForm {
             for (int i = 0; i < elements.length; i++) {
                 try {
                     Forms.write(out, elements[i]);
+                    Forms.requireFit(out, elements[i], declared);
                 } catch (Unencodable refused) {
                     throw refused.below("[" + i + "]");
                 }
@@ -37,7 +41,7 @@ final class ObjectArrayForm {
         int count = in.count();
         @Nullable Object[] elements = (@Nullable Object[]) Array.newInstance(type, count);
         for (int i = 0; i < count; i++) {
-            Object element = in.value();
+            Object element = CollectionCoercion.fit(type, in.value());
             if (element != null && !type.isInstance(element)) {
                 throw in.damaged("an element of " + type.getName() + "[] is a "
                         + element.getClass().getName());

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.type.Unencodable;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -71,6 +72,10 @@ final class OrderedForms {
     @SuppressWarnings("unchecked") // whether it can compare the elements shows when it does
     private static @Nullable Comparator<Object> order(ValueReader in) {
         Object order = in.value();
+        if (in.isClassless() && order instanceof Classless) {
+            // Without its class, the order is that in which the elements are read.
+            return (unusedLater, unusedEarlier) -> 1;
+        }
         if (order != null && !(order instanceof Comparator<?>)) {
             throw in.damaged("a " + order.getClass().getName() + " is not a comparator");
         }

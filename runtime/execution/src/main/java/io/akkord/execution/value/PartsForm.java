@@ -70,8 +70,8 @@ public final class PartsForm {
     }
 
     /** One part, as it stands among the others. */
-    public static Part alone(@Nullable Object part) {
-        return keptOrStreamed(ValueWriter.keeping(0), part, MOST_KEPT_BYTES);
+    public static Part alone(@Nullable Object part, ValueCodec codec) {
+        return keptOrStreamed(codec.prepare(ValueWriter.keeping(0)), part, MOST_KEPT_BYTES);
     }
 
     /** What stands for a part, and fails whoever decodes it. */

@@ -11,6 +11,7 @@ import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.layout.Migration;
 import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.CollectionCoercion;
+import io.akkord.execution.value.type.DeclaredType;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.lang.invoke.MethodHandle;
@@ -43,6 +44,7 @@ final class RecordForm {
     private final Class<?> type;
     private final String[] names;
     private final Class<?>[] declared;
+    private final @Nullable DeclaredType[] narrow;
     private final MethodHandle[] getters;
     private final MethodHandle constructor;
     private final Members members;
@@ -60,6 +62,10 @@ final class RecordForm {
         RecordComponent[] components = type.getRecordComponents();
         this.names = Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
         this.declared = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        this.narrow = Arrays.stream(components)
+                .map(RecordComponent::getGenericType)
+                .map(DeclaredType::of)
+                .toArray(DeclaredType[]::new);
         this.getters = new MethodHandle[components.length];
         List<Field> fields = new ArrayList<>();
         try {
@@ -108,7 +114,7 @@ final class RecordForm {
         RecordForm form = of(type);
         byte[][] described = new byte[form.shapes.length][];
         for (int added = 0; added < described.length; added++) {
-            described[added] = TypeNames.describe(type, form.shapes[added]);
+            described[added] = Forms.describe(type, form.shapes[added]);
         }
         return (out, value) -> {
             int added = form.addedIn(value, out.clusterVersion());
@@ -146,7 +152,9 @@ final class RecordForm {
     private void writeComponents(ValueWriter out, Object value, int count) {
         for (int i = 0; i < count; i++) {
             try {
-                Forms.write(out, get(getters[i], value));
+                Object component = get(getters[i], value);
+                Forms.write(out, component);
+                Forms.requireFit(out, component, narrow[i]);
             } catch (Unencodable refused) {
                 throw refused.below("." + names[i]);
             }
@@ -196,7 +204,9 @@ final class RecordForm {
     private @Nullable Object[] readComponents(ValueReader in, int count) {
         @Nullable Object[] values = new Object[declared.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = i >= count ? empty(i) : CollectionCoercion.fit(declared[i], in.member(members), places, i);
+            values[i] = i >= count
+                    ? empty(i)
+                    : CollectionCoercion.fit(declared[i], DeclaredType.fit(narrow[i], in.member(members)), places, i);
         }
         return values;
     }

@@ -1,8 +1,11 @@
 package io.akkord.execution.value;
 
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.convert.Converter;
+import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.rules.CollectionRules;
 import io.akkord.execution.value.rules.Rule;
+import io.akkord.execution.value.state.HiddenState;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
@@ -25,6 +28,9 @@ final class SameState {
 
     private final ValueWriter writer;
 
+    /** The object whose fields are being compared. */
+    private @Nullable Object owner;
+
     /** @param writer that of the enclosing value */
     SameState(ValueWriter writer) {
         this.writer = writer;
@@ -40,6 +46,9 @@ final class SameState {
         if (writer.keepsRules() && !sameRule(given, decoded)) {
             return false;
         }
+        if ((writer.converts() || writer.isStrict()) && needsOwnForm(given, decoded)) {
+            return false;
+        }
         if (given instanceof List<?> list) {
             return decoded instanceof List<?> other && inOrder(list, other, this::of);
         }
@@ -50,6 +59,22 @@ final class SameState {
             return decoded instanceof Map<?, ?> other && sameMap(map, other);
         }
         return given.getClass() == decoded.getClass() && sameOfClass(given, decoded);
+    }
+
+    /** Jackson knows nothing of converters, constants and the state that a class hides. */
+    private boolean needsOwnForm(Object given, Object decoded) {
+        Class<?> type = given.getClass();
+        Converter converter = writer.converter(type);
+        if (converter != null) {
+            return !ConvertedForm.isOptional(converter, given);
+        }
+        if (type != decoded.getClass() || !BeanForm.isOfFields(type)) {
+            return false;
+        }
+        HiddenState hidden = HiddenState.of(type);
+        return SingletonForm.constantName(given, owner) != null
+                || (hidden.resolves() && Converters.mayConvert(type))
+                || hidden.lostIn(given, decoded) != null;
     }
 
     /** Jackson makes the declared class with its default constructor, which restores a rule only if the rule is all in its code. */
@@ -90,6 +115,7 @@ final class SameState {
             FieldForm form = FieldForm.of(given.getClass());
             for (int i = 0; i < form.count(); i++) {
                 Object member = form.get(i, given);
+                owner = given;
                 // Following a back reference would never end.
                 if ((member != null && form.refersBack(i)) || !of(member, form.get(i, decoded))) {
                     return false;

@@ -123,6 +123,10 @@ final class Tags {
 
     static final int PORTABLE = 120;
 
+    // The following two are written from cluster version 4 on.
+    static final int CONVERTED = 121;
+    static final int CONSTANT = 122;
+
     /** Tags are below this. */
     static final int COUNT = 128;
 

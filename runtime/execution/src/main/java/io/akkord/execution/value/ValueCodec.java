@@ -7,6 +7,8 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.convert.Converters;
+import io.akkord.execution.value.convert.Serializers;
 import io.akkord.execution.value.layout.Layout;
 import io.akkord.execution.value.layout.MemberFilter;
 import io.akkord.execution.value.type.ClassFinder;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Values to bytes and back: one tag byte, then the payload.
  *
  * <p>Arrays of primitives are raw and little-endian; records, lists, sets, maps and arrays go element by element; enums
- * by name; other classes by their fields through Jackson. A list is decoded as an array list, an unordered set or map as a
+ * by name; other classes by their {@linkplain Converters converter}, or else by their fields. A list is decoded as an array list, an unordered set or map as a
  * hash set or map, one with an order of its own as a linked one, a sorted one as a tree: all belong to whoever asked for
  * them. Equal values have equal bytes in every process, and a decoded value has again the bytes it was decoded from. Functions, resources and
  * other objects of a process are refused; Java serialization is never used.
@@ -65,6 +68,10 @@ public final class ValueCodec {
     private final @Nullable Function<Operation, byte[]> naming;
     private final ProgramInstances instances;
     private final boolean writesLayouts;
+    private final Converters converters;
+
+    /** Of a codec for {@linkplain #forSharedValues shared values}, the version of the cluster. */
+    private final @Nullable IntSupplier clusterVersion;
 
     /** The {@link ClusterVersion} that it was made for, or 0 if it was made for none. */
     private final int version;
@@ -73,31 +80,39 @@ public final class ValueCodec {
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
      */
     public ValueCodec(AllowList allowed, ClassLoader loader) {
-        this(
-                new ClassFinder(allowed, loader),
-                new ClassFinder(AllowList.everything(), loader),
-                null,
-                ProgramInstances.of(loader),
-                0);
+        this(allowed, loader, Serializers.Source.DEFAULT);
+    }
+
+    /** As above, with the serializers of a session or a node. */
+    public ValueCodec(AllowList allowed, ClassLoader loader, Serializers.Source serializers) {
+        this.classes = new ClassFinder(allowed, loader);
+        this.present = new ClassFinder(AllowList.everything(), loader);
+        this.converters = new Converters(present, serializers);
+        this.instances = ProgramInstances.of(loader);
+        this.naming = null;
+        this.clusterVersion = null;
+        this.version = 0;
+        this.writesLayouts = false;
     }
 
     private ValueCodec(
-            ClassFinder classes,
-            ClassFinder present,
+            ValueCodec base,
             @Nullable Function<Operation, byte[]> naming,
-            ProgramInstances instances,
-            int version) {
-        this.instances = instances;
+            int version,
+            @Nullable IntSupplier clusterVersion) {
+        this.instances = base.instances;
+        this.converters = base.converters;
+        this.clusterVersion = clusterVersion;
         this.version = version;
         this.writesLayouts = ClusterFeature.VALUE_LAYOUTS.isIn(version);
-        this.classes = classes;
-        this.present = present;
+        this.classes = base.classes;
+        this.present = base.present;
         this.naming = naming;
     }
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(Function<Operation, byte[]> functions) {
-        return new ValueCodec(classes, present, functions, instances, version);
+        return new ValueCodec(this, functions, version, clusterVersion);
     }
 
     /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
@@ -107,7 +122,15 @@ public final class ValueCodec {
 
     /** A codec of the same classes that writes what this {@link ClusterVersion} allows. A new codec writes the oldest format. */
     public ValueCodec forCluster(int version) {
-        return version == this.version ? this : new ValueCodec(classes, present, naming, instances, version);
+        return version == this.version ? this : new ValueCodec(this, naming, version, null);
+    }
+
+    /**
+     * A codec for values that several graphs or clients read. It encodes whole values and states in the oldest format, unless that
+     * would change the value and the cluster has a newer one.
+     */
+    public ValueCodec forSharedValues(IntSupplier clusterVersion) {
+        return new ValueCodec(this, naming, ClusterVersion.OLDEST, clusterVersion);
     }
 
     /** Returns the version of the graph that it was made for, or the newest one if it was made for none. */
@@ -135,9 +158,12 @@ public final class ValueCodec {
         return classes.find(name);
     }
 
+    ValueWriter prepare(ValueWriter out) {
+        return out.forCluster(graphVersion()).with(converters);
+    }
+
     private ValueWriter withLayouts(ValueWriter out) {
-        return out.forCluster(graphVersion())
-                .with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
+        return prepare(out).with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
     }
 
     /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */
@@ -166,17 +192,37 @@ public final class ValueCodec {
 
     /** As {@link #encode(Object, String)}; the path is asked for only if there is a message. */
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
-        return encode(wholeWriter(), value, path);
+        return clusterVersion == null
+                ? encode(wholeWriter(), value, path)
+                : encodeShared(this::wholeWriter, value, path);
+    }
+
+    private byte[] encodeShared(Supplier<ValueWriter> writers, @Nullable Object value, Supplier<String> path) {
+        try {
+            return encode(writers.get().strict(), value, path);
+        } catch (OperationRefusedException inOldestFormat) {
+            return encode(writers.get().forCluster(convertingVersion()), value, path);
+        }
+    }
+
+    /** Returns the version that a shared value gets if it needs a converter. */
+    private int convertingVersion() {
+        int known = clusterVersion == null ? version : clusterVersion.getAsInt();
+        return ClusterFeature.TYPE_CODECS.isIn(known) ? known : version;
+    }
+
+    /** As {@link #encode(Object)} without any converter, so that equal lists and records have the bytes that they always had. */
+    public byte[] encodeKey(@Nullable Object key) {
+        return encode(wholeWriter().with((Converters) null), key, () -> rootOf(key));
     }
 
     /** Writes the layouts of all classes, even inside a library's objects, and adds these classes to the set. */
     public byte[] encodeState(@Nullable Object value, Set<Class<?>> classes) {
-        return encode(
-                ValueWriter.keeping(Integer.MAX_VALUE)
-                        .forCluster(graphVersion())
-                        .forState(classes),
-                value,
-                () -> rootOf(value));
+        Supplier<ValueWriter> writers =
+                () -> prepare(ValueWriter.keeping(Integer.MAX_VALUE)).forState(classes);
+        return clusterVersion == null
+                ? encode(writers.get(), value, () -> rootOf(value))
+                : encodeShared(writers, value, () -> rootOf(value));
     }
 
     /** As {@link #decode(byte[])}, but classes may also have changed inside a library's objects. */
@@ -330,8 +376,9 @@ public final class ValueCodec {
         if (copy != null) {
             return copy;
         }
-        Optional<byte[]> small = encodeWithoutBlobs(value, SMALL_COPY);
-        return small.isPresent() ? decodeOwn(small.get()) : copyInPieces(value);
+        ValueCodec exact = forCluster(convertingVersion());
+        Optional<byte[]> small = exact.encodeWithoutBlobs(value, SMALL_COPY);
+        return small.isPresent() ? decodeOwn(small.get()) : exact.copyInPieces(value);
     }
 
     private @Nullable Object copyInPieces(@Nullable Object value) {
@@ -368,11 +415,11 @@ public final class ValueCodec {
     }
 
     private ValueReader reader(byte[] bytes) {
-        return new ValueReader(bytes, 0, bytes.length, classes);
+        return new ValueReader(bytes, 0, bytes.length, classes).with(converters);
     }
 
     /** The bytes may have been written with other classes. */
-    private static @Nullable Object decodeForeign(ValueReader in) {
+    private @Nullable Object decodeForeign(ValueReader in) {
         try {
             return decode(in);
         } catch (UndecodableException e) {
@@ -380,10 +427,10 @@ public final class ValueCodec {
         }
     }
 
-    private static @Nullable Object decode(ValueReader in) {
+    private @Nullable Object decode(ValueReader in) {
         Object value;
         try {
-            value = in.value();
+            value = in.with(converters).value();
         } catch (UndecodableException | NotAllowedException | UncheckedIOException e) {
             throw e;
         } catch (Unencodable e) {

@@ -2,6 +2,8 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
 import io.akkord.api.scratch.ScratchException;
+import io.akkord.execution.value.convert.Converter;
+import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Layout;
 import io.akkord.execution.value.layout.MemberFilter;
@@ -10,6 +12,7 @@ import io.akkord.execution.value.layout.Migration;
 import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
+import io.akkord.execution.value.type.Unencodable;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -71,6 +74,7 @@ final class ValueReader {
 
     private List<Runnable> afterFields = List.of();
     private int backReferences;
+    private @Nullable Converters converters;
 
     /** Not null while objects are read without their classes. */
     private @Nullable MemberFilter classless;
@@ -97,6 +101,37 @@ final class ValueReader {
     ValueReader with(Map<Long, Blob> blobs) {
         leftOut = blobs;
         return this;
+    }
+
+    ValueReader with(Converters all) {
+        converters = all;
+        return this;
+    }
+
+    /** See {@link Converters#named}. */
+    Converter converter(Converter.Kind kind, String name) {
+        return Objects.requireNonNull(converters).named(kind, name, classes);
+    }
+
+    /** Returns the innermost object whose fields are being read, or null. */
+    @Nullable
+    Object owner() {
+        return owners == null || owners.isEmpty() ? null : owners.get(owners.size() - 1);
+    }
+
+    /** Returns whether two objects of one class have the same fields. */
+    boolean haveSameFields(Object one, Object other) {
+        try {
+            return Arrays.equals(fieldsOf(one), fieldsOf(other));
+        } catch (Unencodable incomparable) {
+            return false;
+        }
+    }
+
+    private byte[] fieldsOf(Object value) {
+        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE).with(converters);
+        FieldForm.of(value.getClass()).write(out, value);
+        return out.toBytes();
     }
 
     /** The next value with its tag. */

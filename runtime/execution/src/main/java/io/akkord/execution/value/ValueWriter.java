@@ -7,14 +7,19 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.convert.Converter;
+import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.layout.Layout;
 import io.akkord.execution.value.layout.Members;
+import io.akkord.execution.value.type.Notices;
+import io.akkord.execution.value.type.Supertypes;
 import io.akkord.execution.value.type.Unencodable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -65,6 +70,9 @@ final class ValueWriter implements ByteSink {
     private Layouts layouts = Layouts.NOWHERE;
     private int clusterVersion = ClusterVersion.NEWEST;
     private boolean keepsRules = true;
+    private boolean converts = true;
+    private boolean isStrict;
+    private @Nullable Converters converters;
 
     /** The objects whose fields are being written, the outermost first. */
     private @Nullable List<Object> owners;
@@ -97,7 +105,58 @@ final class ValueWriter implements ByteSink {
     ValueWriter forCluster(int version) {
         clusterVersion = version;
         keepsRules = ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(version);
+        converts = ClusterFeature.TYPE_CODECS.isIn(version);
         return this;
+    }
+
+    ValueWriter with(@Nullable Converters all) {
+        converters = all;
+        return this;
+    }
+
+    /** Makes it refuse what an older format would change, instead of warning. */
+    ValueWriter strict() {
+        isStrict = true;
+        return this;
+    }
+
+    boolean isStrict() {
+        return isStrict;
+    }
+
+    /** Whether it writes converted values and constants, which the releases cannot read. */
+    boolean converts() {
+        return converts;
+    }
+
+    @Nullable
+    Converter converter(Class<?> type) {
+        return converters == null ? null : converters.of(type);
+    }
+
+    /** Whether a converter restores a collection as a class that a declared type can hold. */
+    boolean restores(Class<?> declared, Object value) {
+        Converter converter = converts ? converter(value.getClass()) : null;
+        return converter != null
+                && Supertypes.from(value.getClass())
+                        .anyMatch(type -> type.getName().equals(converter.name()) && declared.isAssignableFrom(type));
+    }
+
+    /** Refuses a value whose copy would differ. An older graph only gets a warning, because it may have recorded such a value. */
+    void inexact(Class<?> type, String reason) {
+        if (converts || isStrict) {
+            throw new Unencodable(type.getName() + " cannot be encoded, because " + reason);
+        }
+        Notices.once(
+                type,
+                "A " + type.getName() + " is stored by its fields and may arrive changed, because " + reason
+                        + ". Graphs that are submitted at cluster version 4 or later reproduce or refuse it.");
+    }
+
+    /** Returns the innermost object whose fields are being written, or null. */
+    @Nullable
+    Object owner() {
+        return owners == null || owners.isEmpty() ? null : owners.get(owners.size() - 1);
     }
 
     /** Whether it writes the rules of collections and back references, which the releases cannot read. */
@@ -109,6 +168,8 @@ final class ValueWriter implements ByteSink {
     ValueWriter forComparison() {
         ValueWriter part = keeping(Integer.MAX_VALUE);
         part.keepsRules = keepsRules;
+        part.converts = converts;
+        part.converters = converters;
         part.owners = owners == null || owners.isEmpty() ? null : new ArrayList<>(owners);
         return part;
     }
@@ -235,6 +296,8 @@ final class ValueWriter implements ByteSink {
     ValueWriter apart(@Nullable Object value, ValueWriter own) {
         own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
         own.forCluster(clusterVersion);
+        own.converters = converters;
+        own.isStrict = isStrict;
         own.depth = depth;
         own.refused = refused;
         Forms.write(own, value);
@@ -422,24 +485,38 @@ final class ValueWriter implements ByteSink {
 
     /** @param identity tells the shapes apart with which objects of one class are written */
     void type(Class<?> type, Object identity, byte[] described) {
+        if (isNew(identity)) {
+            if (stateClasses != null) {
+                stateClasses.add(type);
+            }
+            raw(described);
+        }
+    }
+
+    /** Like a class, for the name and the kind of a converter. */
+    void type(String name, int kind) {
+        if (isNew(Map.entry(name, kind))) {
+            text(name);
+            fixedInt(kind);
+        }
+    }
+
+    /** Writes the place of a known class, or the mark that a description follows. */
+    private boolean isNew(Object identity) {
         List<Object> known = types;
         if (known == null) {
             known = types = new ArrayList<>(4);
         }
-        for (int i = 0; i < known.size(); i++) {
-            if (known.get(i) == identity) {
-                unsigned(i + 1L);
-                return;
-            }
-        }
-        if (stateClasses != null) {
-            stateClasses.add(type);
+        int place = known.indexOf(identity);
+        if (place >= 0) {
+            unsigned(place + 1L);
+            return false;
         }
         if (known.size() < MAX_TYPES) {
             known.add(identity);
         }
         unsigned(0);
-        raw(described);
+        return true;
     }
 
     /** Begins a record or an object of fields, before its tag. What a library's object holds gets no layouts. */

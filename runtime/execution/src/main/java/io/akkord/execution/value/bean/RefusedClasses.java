@@ -63,7 +63,9 @@ public final class RefusedClasses {
                 return refusal(type, advice.text());
             }
         }
-        return isJdk(type) ? refusal(type, "pass a record of the values that the operation needs") : Optional.empty();
+        return isJdk(type)
+                ? refusal(type, "pass a record of the values that the operation needs, or register a TypeCodec for it")
+                : Optional.empty();
     }
 
     /** Why the fields of a class cannot be reached. */

@@ -3,6 +3,7 @@ package io.akkord.execution.value.encoded;
 import io.akkord.api.Blob;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.PartsForm;
+import io.akkord.execution.value.ValueCodec;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,8 +139,8 @@ public final class EncodedParts {
     private EncodedParts() {}
 
     /** A part of a result that has been encoded as a whole before, and so can be. Its blobs are read when it is written. */
-    public static EncodedValue encode(@Nullable Object part) {
-        PartsForm.Part encoded = PartsForm.alone(part);
+    public static EncodedValue encode(@Nullable Object part, ValueCodec codec) {
+        PartsForm.Part encoded = PartsForm.alone(part, codec);
         return new EncodedValue(encoded.size(), encoded::writeTo);
     }
 

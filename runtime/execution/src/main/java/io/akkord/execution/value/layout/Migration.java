@@ -1,6 +1,6 @@
 package io.akkord.execution.value.layout;
 
-import io.akkord.execution.value.type.CollectionCoercion;
+import io.akkord.execution.value.type.DeclaredType;
 import io.akkord.execution.value.type.UndecodableException;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -83,7 +83,7 @@ public final class Migration {
     }
 
     private @Nullable Object fit(Member member, @Nullable Object read) {
-        Object value = CollectionCoercion.fit(member.type(), member.widen(read));
+        Object value = DeclaredType.fit(DeclaredType.of(member.field().getGenericType()), member.widen(read));
         if (!member.fits(value)) {
             throw new UndecodableException("\"" + member.name() + "\" of " + type.getName() + " is declared as "
                     + member.field().getGenericType().getTypeName()

@@ -118,6 +118,19 @@ final class CollectionCopies {
     }
 
     static @Nullable UnaryOperator<Object> into(Class<?> type) {
-        return COPIES.get(type);
+        return type.getName().startsWith("com.")
+                        && type.getName().matches("com\\.google\\.common\\.collect\\.Immutable(List|Set|Map|BiMap)")
+                ? value -> immutableCopy(type, value)
+                : COPIES.get(type);
+    }
+
+    /** Older graphs and keys hold Guava's collections as standard ones. */
+    private static Object immutableCopy(Class<?> type, Object value) {
+        try {
+            return type.getMethod("copyOf", Map.class.isAssignableFrom(type) ? Map.class : Collection.class)
+                    .invoke(null, value);
+        } catch (ReflectiveOperationException | IllegalArgumentException doesNotFit) {
+            return value;
+        }
     }
 }

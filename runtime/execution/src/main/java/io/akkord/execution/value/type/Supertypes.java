@@ -24,7 +24,8 @@ public final class Supertypes {
         return from(type).map(Class::getName).distinct().toList();
     }
 
-    private static Stream<Class<?>> from(Class<?> type) {
+    /** Returns a class and all its supertypes, some of them more than once. */
+    public static Stream<Class<?>> from(Class<?> type) {
         Stream<Class<?>> direct =
                 Stream.concat(Stream.<Class<?>>ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()));
         return Stream.concat(Stream.of(type), direct.flatMap(Supertypes::from));

@@ -1,0 +1,208 @@
+package io.akkord.execution.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.OperationRefusedException;
+import io.akkord.execution.allow.AllowList;
+import java.io.ObjectOutputStream;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.Stack;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class HiddenStateTest {
+
+    private final ValueCodec codec =
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(4);
+
+    static final class Level {
+        static final Level HIGH = new Level("high");
+        final String name;
+
+        Level(String name) {
+            this.name = name;
+        }
+    }
+
+    static final class Nothing {
+        static final Nothing INSTANCE = new Nothing();
+    }
+
+    static final class Node {
+        private static final Node END = new Node();
+        Node next = END;
+        int number;
+    }
+
+    static final class Settings {
+        static final Settings DEFAULT = new Settings();
+        int size;
+    }
+
+    static final class Interned {
+        private static final Map<String, Interned> ALL = new HashMap<>();
+        String name = "";
+
+        static Interned of(String name) {
+            Interned made = new Interned();
+            made.name = name;
+            return ALL.computeIfAbsent(name, any -> made);
+        }
+
+        private Object readResolve() {
+            return of(name);
+        }
+    }
+
+    static final class Box {
+        Level level;
+        Interned interned;
+    }
+
+    static final class Words {
+        int size;
+        transient List<String> words = new ArrayList<>();
+
+        private void writeObject(ObjectOutputStream out) {}
+    }
+
+    static final class Compared {
+        int id;
+        transient int part;
+        transient String note;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Compared that && id == that.id && part == that.part;
+        }
+
+        @Override
+        public int hashCode() {
+            return id;
+        }
+    }
+
+    static final class Hashed {
+        int id;
+        transient int hashCode;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Hashed that && id == that.id;
+        }
+
+        @Override
+        public int hashCode() {
+            return hashCode;
+        }
+    }
+
+    static final class Tags extends ArrayList<String> {}
+
+    record Tagged(Tags tags) {}
+
+    record Stacks(Map<String, Stack<String>> stacks) {}
+
+    record Queues(Set<LinkedList<String>> queues) {}
+
+    record Narrow(Map<String, LinkedList<String>> lists, EnumSet<TimeUnit> none, EnumMap<TimeUnit, String> empty) {}
+
+    @SuppressWarnings("unchecked")
+    private <T> T sent(T value) {
+        return (T) codec.decode(codec.encode(value));
+    }
+
+    private void assertRefused(Object value, String... parts) {
+        assertThatThrownBy(() -> codec.encode(value))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll(parts);
+    }
+
+    @Test
+    void aConstantArrivesAsItselfAndItsTwinDoesNot() {
+        Box box = new Box();
+        box.level = Level.HIGH;
+
+        assertThat(sent(Level.HIGH)).isSameAs(Level.HIGH);
+        assertThat(sent(box).level).isSameAs(Level.HIGH);
+        assertThat(sent(Nothing.INSTANCE)).isSameAs(Nothing.INSTANCE);
+        assertThat(sent(new Level("high"))).isNotSameAs(Level.HIGH);
+    }
+
+    @Test
+    void aPrivateSentinelKeepsItsIdentityUnlessItsStateDiffers() {
+        byte[] bytes = codec.encode(new Node());
+        assertThat(((Node) codec.decode(bytes)).next).isSameAs(Node.END);
+
+        Node.END.number++;
+        assertThat(((Node) codec.decode(bytes)).next.number).isEqualTo(Node.END.number - 1);
+    }
+
+    @Test
+    void aMutableObjectInAStaticFieldIsCopied() {
+        assertThat(sent(Settings.DEFAULT)).isNotSameAs(Settings.DEFAULT);
+    }
+
+    @Test
+    void readResolveChoosesTheInstance() {
+        Box box = new Box();
+        box.interned = Interned.of("a");
+
+        assertThat(sent(box).interned).isSameAs(Interned.of("a"));
+        assertThat(sent(Interned.of("b"))).isSameAs(Interned.of("b"));
+        assertThat(sent(Interned.of("c"))).isSameAs(Interned.of("c"));
+    }
+
+    @Test
+    void transientStateThatTheClassWritesItselfIsRefused() {
+        Words words = new Words();
+        assertThat(sent(words).words).isEmpty();
+
+        words.words.add("lost");
+        assertRefused(words, Words.class.getName(), "transient field words", "TypeCodec");
+    }
+
+    @Test
+    void aTransientFieldIsOmittedUnlessEqualsDependsOnIt() {
+        Compared value = new Compared();
+        value.note = "omitted";
+        assertThat(sent(value).note).isNull();
+
+        value.part = 1;
+        assertRefused(value, "transient field part");
+    }
+
+    @Test
+    void aHashThatTheCopyWouldNotComputeAgainIsRefused() {
+        Hashed value = new Hashed();
+        value.hashCode = 7;
+
+        assertRefused(value, "transient field hashCode");
+    }
+
+    @Test
+    void aCollectionThatWouldNotFitItsDeclaredTypeIsRefused() {
+        assertRefused(new Tagged(new Tags()), ".tags", Tags.class.getName(), "declare it as List");
+        assertRefused(new Stacks(Map.of("a", new Stack<>())), ".stacks", "java.util.Stack");
+        assertRefused(new Queues(Set.of(new LinkedList<>())), ".queues", "java.util.LinkedList");
+    }
+
+    @Test
+    void nestedAndEmptyCollectionsGetTheirDeclaredClasses() {
+        Narrow value = new Narrow(
+                Map.of("a", new LinkedList<>(List.of("b"))),
+                EnumSet.noneOf(TimeUnit.class),
+                new EnumMap<>(TimeUnit.class));
+
+        assertThat(sent(value)).isEqualTo(value);
+        assertThat(sent(value).lists().get("a").getFirst()).isEqualTo("b");
+    }
+}
