@@ -54,6 +54,19 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-slf4j_${scala.binary.version}</artifactId>
     </dependency>
+    <!-- Every actor system starts these serializers if they are present, so a program has to ask for them (ADR 5). -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-serialization-jackson_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+      <!-- Akkord compresses no payload, and Kafka's client brings the maintained fork of this library. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

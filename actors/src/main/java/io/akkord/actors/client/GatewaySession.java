@@ -4,16 +4,17 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.connection.DirectConnections;
+import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.Coordination;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -88,11 +89,11 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         this.isInTask = isInTask;
     }
 
-    private GatewaySession(Clients clients, Handshake handshake, BooleanSupplier isInTask) {
+    private GatewaySession(ActorSystem<?> system, Clients clients, Handshake handshake, BooleanSupplier isInTask) {
         this(
                 clients,
                 TransferChannel.client(handshake),
-                new ValueCodec(AllowList.everything(), ProgramClasses.ofThisThread()),
+                new ValueCodec(AllowList.everything(), ProgramClasses.ofThisThread(), JacksonSource.of(system)),
                 isInTask);
     }
 
@@ -106,7 +107,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         Clients clients = new Clients(
                 new ActorGatewayClient(system, List.of(gateway), PATIENCE),
                 new ActorGatewayClient(system, List.of(gateway), FOR_EVER));
-        return new GatewaySession(clients, handshake, isInTask);
+        return new GatewaySession(system, clients, handshake, isInTask);
     }
 
     /**
@@ -120,7 +121,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
 
         DirectConnections.get(system).listen(handshake);
         ActorGatewayClient client = new ActorGatewayClient(system, resolve(system, paths), PATIENCE, pass);
-        GatewaySession session = new GatewaySession(new Clients(client, client), handshake, () -> false);
+        GatewaySession session = new GatewaySession(system, new Clients(client, client), handshake, () -> false);
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
             ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
@@ -222,7 +223,10 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
 
     @Override
     public Coordination coordination() {
-        return coordinating.coordination().coordination(codec.forCluster(ClusterVersion.OLDEST));
+        return coordinating
+                .coordination()
+                .coordination(codec.forSharedValues(
+                        () -> Results.await(coordinating.version().current())));
     }
 
     /** For the permits of this node's worker: it goes on when the session is closed. */

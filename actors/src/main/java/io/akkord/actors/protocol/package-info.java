@@ -1,4 +1,4 @@
-/** Messages between actors. Remote ones travel as CBOR by Akka Serialization Jackson; local ones never leave the node. */
+/** Messages between actors. Remote ones travel as CBOR through a serializer of their own; local ones never leave the node. */
 @NullMarked
 package io.akkord.actors.protocol;
 

@@ -50,6 +50,7 @@ import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.convert.Serializers;
 import io.akkord.execution.worker.Links;
 import io.akkord.execution.worker.Worker;
 import java.time.Duration;
@@ -107,8 +108,8 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     private volatile boolean closing;
     private volatile boolean closed;
 
-    private WorkerHost(NodeSettings settings, ClassLoader userClasses) {
-        super(codeOf(settings, userClasses), SleeplessClock::nanoTime);
+    private WorkerHost(NodeSettings settings, ClassLoader userClasses, Serializers.Source serializers) {
+        super(codeOf(settings, userClasses, serializers), SleeplessClock::nanoTime);
         this.settings = settings;
         NodeSettings.Worker worker = settings.worker();
 
@@ -151,12 +152,12 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
         this.gated = GatedTasks.behind(codec.instances().gate(), core, port);
     }
 
-    private static WorkerCode codeOf(NodeSettings settings, ClassLoader userClasses) {
+    private static WorkerCode codeOf(NodeSettings settings, ClassLoader userClasses, Serializers.Source serializers) {
         AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
         WorkerCode.Stores stores = new WorkerCode.Stores(
                 DatabaseCode.orOutside(settings, true),
                 new CodeStore(settings.code().kept()));
-        return new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
+        return new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null, serializers);
     }
 
     private static Thread readerThread(Runnable body) {
@@ -167,10 +168,15 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
 
     /** Starts slots, store and transfer server; the actors come with {@link #attach}. */
     public static WorkerHost start(NodeSettings settings, ClassLoader userClasses) {
+        return start(settings, userClasses, Serializers.Source.DEFAULT);
+    }
+
+    /** As above, with the serializers of the node. */
+    public static WorkerHost start(NodeSettings settings, ClassLoader userClasses, Serializers.Source serializers) {
         if (settings.worker().captureOutput()) {
             TaskOutput.capture();
         }
-        return new WorkerHost(settings, userClasses);
+        return new WorkerHost(settings, userClasses, serializers);
     }
 
     /** A number for the next actor system: larger than those before it, even if the clock goes back. */

@@ -3,6 +3,7 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.RemoteSession;
+import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
@@ -28,11 +29,18 @@ final class ActorEntry implements NodeActors {
     /** Runs on a coordinator's first actor system, before its actors start. */
     private final Consumer<ActorSystem<?>> versioning;
 
+    private final JacksonSource serializers;
+
     ActorEntry() {
-        this(new NodeStatus(), system -> {});
+        this(new JacksonSource());
     }
 
-    private ActorEntry(NodeStatus vitals, Consumer<ActorSystem<?>> versioning) {
+    ActorEntry(JacksonSource serializers) {
+        this(new NodeStatus(), serializers, system -> {});
+    }
+
+    private ActorEntry(NodeStatus vitals, JacksonSource serializers, Consumer<ActorSystem<?>> versioning) {
+        this.serializers = serializers;
         this.vitals = vitals;
         this.versioning = versioning;
     }
@@ -122,12 +130,12 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public NodeActors reportingTo(NodeStatus told) {
-        return new ActorEntry(told, versioning);
+        return new ActorEntry(told, serializers, versioning);
     }
 
     @Override
     public NodeActors keepingVersion(StoredVersion stored, boolean raises) {
-        return new ActorEntry(vitals, system -> {
+        return new ActorEntry(vitals, serializers, system -> {
             ClusterVersions versions = ClusterVersions.get(system);
             versions.follow(stored);
             if (raises && stored.isShared()) {
@@ -149,7 +157,7 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public Host host(NodeSettings settings, ClassLoader userClasses) {
-        WorkerHost worker = WorkerHost.start(settings, userClasses);
+        WorkerHost worker = WorkerHost.start(settings, userClasses, serializers);
         vitals.hosts(worker);
         return new HostOf(worker);
     }
@@ -157,6 +165,7 @@ final class ActorEntry implements NodeActors {
     @Override
     public Running start(ActorSystem<?> system, NodeSettings settings, Optional<Host> host, AbandonedGraphs leftovers) {
         versioning.accept(system);
+        serializers.useIn(system);
         return RunningOf.start(
                 system, settings, vitals, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers));
     }

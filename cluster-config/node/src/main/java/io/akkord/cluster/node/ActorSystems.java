@@ -10,6 +10,8 @@ import akka.cluster.Cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.actors.jackson.JacksonBindings;
+import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.jvm.Interruption;
@@ -115,7 +117,9 @@ final class ActorSystems {
 
     private static ActorSystem<Void> start(String name, Config config) throws IOException {
         try {
-            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, logIfAsked(config));
+            Config own = new JacksonBindings(config).withoutJackson();
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, logIfAsked(own));
+            JacksonSource.ofSettings(config).useIn(system);
             LogFields.node(address(system).toString());
             return system;
         } catch (RuntimeException e) {

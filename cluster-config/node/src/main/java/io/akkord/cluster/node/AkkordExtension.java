@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.SettingsException;
@@ -81,7 +82,7 @@ public final class AkkordExtension implements Extension {
 
         @Override
         public AkkordExtension createExtension(ActorSystem<?> system) {
-            return start(system, new ActorEntry());
+            return start(system, new ActorEntry(JacksonSource.of(system)));
         }
     }
 
@@ -107,7 +108,8 @@ public final class AkkordExtension implements Extension {
 
     /** The program's system lacks a journal, and what Akka settings it has are for the program. */
     private static AkkordExtension beside(ActorSystem<?> system) {
-        AkkordNode node = AkkordNode.startLocal(system.settings().config().withoutPath("akka"));
+        AkkordNode node =
+                AkkordNode.startLocal(system.settings().config().withoutPath("akka"), any -> JacksonSource.of(system));
         Supplier<CompletionStage<Done>> end =
                 () -> CompletableFuture.runAsync(node::close).thenApply(closed -> Done.getInstance());
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "akkord", end);

@@ -2,6 +2,7 @@ package io.akkord.cluster.node;
 
 import com.typesafe.config.Config;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.Session;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +86,11 @@ public final class AkkordNode implements AutoCloseable {
      * @param userClasses loads the classes of the operations that may run on this node
      */
     public static AkkordNode start(Config config, ClassLoader userClasses) {
-        return start(SettingsReader.read(ConfigLayers.forNode(config)), userClasses, new ActorEntry());
+        return start(SettingsReader.read(ConfigLayers.forNode(config)), userClasses);
+    }
+
+    private static AkkordNode start(NodePlan plan, ClassLoader userClasses) {
+        return start(plan, userClasses, new ActorEntry(JacksonSource.ofSettings(plan.config())));
     }
 
     /**
@@ -92,10 +98,7 @@ public final class AkkordNode implements AutoCloseable {
      * over {@code akkord.profile}.
      */
     public static AkkordNode start(Config config, String profile) {
-        return start(
-                SettingsReader.read(ConfigLayers.forProfile(config, profile)),
-                ProgramClasses.ofThisThread(),
-                new ActorEntry());
+        return start(SettingsReader.read(ConfigLayers.forProfile(config, profile)), ProgramClasses.ofThisThread());
     }
 
     /**
@@ -104,6 +107,11 @@ public final class AkkordNode implements AutoCloseable {
      * processes, or coordinators to join.
      */
     public static AkkordNode startLocal(Config config) {
+        return startLocal(config, JacksonSource::ofSettings);
+    }
+
+    /** @param serializers is given the complete settings of the node */
+    static AkkordNode startLocal(Config config, Function<Config, JacksonSource> serializers) {
         Preloader.start();
         LocalPlan local = new LocalPlan(config);
         NodePlan plan = local.node();
@@ -112,7 +120,7 @@ public final class AkkordNode implements AutoCloseable {
         AkkordNode node = start(
                 plan,
                 ProgramClasses.ofThisThread(),
-                Preflight.withVersion(plan, new ActorEntry(), true),
+                Preflight.withVersion(plan, new ActorEntry(serializers.apply(plan.config())), true),
                 unfinished.leftovers());
         if (local.processes() > 0) {
             node.startProcesses(local);
