@@ -170,6 +170,16 @@ class AkkordTest {
                 .hasMessageContaining("include required(classpath(\"akkord/coordinator.conf\"))"));
     }
 
+    @Test
+    void aBindingToJacksonWithoutItsModuleIsRefusedWithTheDependencyToAdd() {
+        Config settings = ConfigFactory.parseString("akkord.directory = \"" + directory
+                + "\", akka.actor.serialization-bindings { \"a.B\" = jackson-json }");
+
+        assertThatThrownBy(() -> AkkordNode.startLocal(settings))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContainingAll("a.B", "com.typesafe.akka:akka-serialization-jackson_2.13");
+    }
+
     private static void withSystem(String settings, Consumer<ActorSystem<?>> program) throws Exception {
         ActorSystem<Void> system =
                 ActorSystem.create(Behaviors.empty(), "mine", ConfigFactory.load(ConfigFactory.parseString(settings)));

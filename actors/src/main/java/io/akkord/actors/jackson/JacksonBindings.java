@@ -44,7 +44,8 @@ public final class JacksonBindings {
         return loader.getResource(name.replace('.', '/') + ".class") != null;
     }
 
-    boolean isJackson(String serializer) {
+    /** Returns whether the serializer of this name is one of Akka Serialization Jackson. */
+    public boolean isJackson(String serializer) {
         return serializers.containsKey(serializer)
                 ? serializers.getOrDefault(serializer, "").startsWith(MODULE)
                 : serializer.equals("jackson-json") || serializer.equals("jackson-cbor");

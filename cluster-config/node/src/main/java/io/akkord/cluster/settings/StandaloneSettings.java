@@ -4,11 +4,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.actors.jackson.JacksonBindings;
 import io.akkord.actors.node.SameThreadConfigurator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Provides the settings of a standalone node, which is in no cluster. Akka makes all serializers when a system starts.
@@ -31,14 +33,17 @@ final class StandaloneSettings {
     static Config of(Config resolved) {
         ConfigObject serializers = resolved.getObject(SERIALIZERS);
         ConfigObject bindings = resolved.getObject(BINDINGS);
+        // Values need the settings of these, and they are removed only when the actor system is created.
+        JacksonBindings jackson = new JacksonBindings(resolved);
+        Predicate<String> stays = name -> JOURNAL.contains(name) || jackson.isJackson(name);
         for (String name : resolved.getObject(SERIALIZERS).keySet()) {
-            if (!JOURNAL.contains(name)) {
+            if (!stays.test(name)) {
                 serializers = serializers.withValue(name, text("akka.serialization.DisabledJavaSerializer"));
             }
         }
         for (Map.Entry<String, ConfigValue> binding :
                 resolved.getObject(BINDINGS).entrySet()) {
-            if (!JOURNAL.contains(String.valueOf(binding.getValue().unwrapped()))) {
+            if (!stays.test(String.valueOf(binding.getValue().unwrapped()))) {
                 bindings = bindings.withValue(binding.getKey(), text("none"));
             }
         }

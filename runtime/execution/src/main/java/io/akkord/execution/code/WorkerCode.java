@@ -36,6 +36,10 @@ public final class WorkerCode {
     private final @Nullable Stores stores;
     private final ValueCodec codec;
     private final Resolvers resolvers;
+
+    /** The worker's own classes, by the cluster version whose formats results may have. */
+    private final Map<Integer, InstalledCode> own = new HashMap<>();
+
     private final Serializers.Source serializers;
 
     /** Weak, so that a program keeps its loader for as long as there is any object of it, and no longer. */
@@ -62,8 +66,9 @@ public final class WorkerCode {
 
     /** The classes for a graph of this program; reads no jar that was sent. */
     public synchronized GraphCode of(ProgramCode program) {
-        int version = program.readableVersion();
-        InstalledCode installed = new InstalledCode(resolvers.forGraph(version), codec.forCluster(version), "");
+        InstalledCode installed = own.computeIfAbsent(
+                program.readableVersion(),
+                version -> new InstalledCode(resolvers.forGraph(version), codec.forCluster(version), ""));
         ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
         if (program.classes().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;
