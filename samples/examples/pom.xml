@@ -24,6 +24,17 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-cluster-config</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-serialization-jackson_${scala.binary.version}</artifactId>
+      <!-- Akkord compresses no payload, and Kafka's client brings the maintained fork of this library. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Samples start clusters of processes. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -102,6 +102,19 @@
       <artifactId>akkord-learn-network</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- For values whose classes are bound to jackson-json or jackson-cbor. -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-serialization-jackson_${scala.binary.version}</artifactId>
+      <scope>runtime</scope>
+      <!-- Akkord compresses no payload, and Kafka's client brings the maintained fork of this library. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The optional libraries of collections and storage: a node can run whatever a client submits. -->
     <dependency>
       <groupId>org.apache.avro</groupId>

@@ -13,6 +13,9 @@ public interface StateCodec {
         return (StateCodec) TaskCodec.current();
     }
 
+    /** Encodes a key by its components and elements alone, so that equal keys have equal bytes whatever converts their classes. */
+    byte[] encodeKey(@Nullable Object key);
+
     /** @param classes receives the records, enums and other classes of the value that the JDK does not define */
     byte[] encodeState(@Nullable Object value, Set<Class<?>> classes);
 

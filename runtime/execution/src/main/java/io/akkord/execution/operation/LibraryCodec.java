@@ -64,6 +64,11 @@ final class LibraryCodec extends TaskCodec implements StateCodec {
     }
 
     @Override
+    public byte[] encodeKey(@Nullable Object key) {
+        return codec.encodeKey(key);
+    }
+
+    @Override
     public byte[] encodeState(@Nullable Object value, Set<Class<?>> classes) {
         return codec.encodeState(value, classes);
     }

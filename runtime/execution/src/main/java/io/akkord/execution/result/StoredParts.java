@@ -138,7 +138,7 @@ public final class StoredParts {
 
     static EncodedValue encode(ResultSnapshot part, ValueCodec codec) {
         return part instanceof ResultSnapshot.Shared shared
-                ? EncodedParts.encode(shared.value())
+                ? EncodedParts.encode(shared.value(), codec)
                 : EncodedValue.of(part.encoded(codec));
     }
 

@@ -246,7 +246,7 @@ class BlobResultTest {
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             assertThat(CODEC.encodeTo(parts, skippingZeros(sparse))).isEqualTo(CODEC.digestAndSize(parts));
         }
-        assertThat(EncodedParts.encode(huge).size()).isGreaterThan(Integer.MAX_VALUE);
+        assertThat(EncodedParts.encode(huge, CODEC).size()).isGreaterThan(Integer.MAX_VALUE);
         assertThat(EncodedParts.read(file, 0, new int[] {0, 2, 3 | Parts.LAST}).orElseThrow())
                 .map(part -> part.decode(CODEC))
                 .containsExactly("first", "third", parts.toList().get(3));

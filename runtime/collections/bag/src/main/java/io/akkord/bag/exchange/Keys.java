@@ -2,6 +2,7 @@ package io.akkord.bag.exchange;
 
 import io.akkord.api.StableHash;
 import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.StateCodec;
 import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.run.RunEntry;
 import java.lang.reflect.Array;
@@ -80,10 +81,10 @@ public final class Keys {
 
     /** @param widens whether whole numbers are equal whatever their width, as the keys of two bags may differ in that */
     static RunEntry entry(@Nullable Object key, byte[] value, boolean widens, StageScope scope) {
-        byte[] given = scope.encode(key);
+        byte[] given = scope.encodeKey(key);
         return key instanceof Long || isPlain(key, widens)
                 ? new RunEntry(given, RunEntry.NOTHING, value)
-                : new RunEntry(canonical(key, widens, scope::encode), given, value);
+                : new RunEntry(canonical(key, widens, scope::encodeKey), given, value);
     }
 
     /**
@@ -120,7 +121,7 @@ public final class Keys {
 
     /** The canonical bytes of a key. Whole numbers are equal whatever their width. */
     public static byte[] bytes(Object key, TaskCodec codec) {
-        return canonical(key, true, codec::encode);
+        return canonical(key, true, ((StateCodec) codec)::encodeKey);
     }
 
     private static byte[] canonical(@Nullable Object key, boolean widens, Function<@Nullable Object, byte[]> encoder) {

@@ -3,6 +3,7 @@ package io.akkord.bag.flow;
 import io.akkord.api.Blob;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.StateCodec;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Holds;
 import java.io.Closeable;
@@ -78,6 +79,10 @@ public final class StageScope implements Closeable {
 
     public byte[] encode(@Nullable Object value) {
         return codec.encode(value);
+    }
+
+    public byte[] encodeKey(@Nullable Object key) {
+        return ((StateCodec) codec).encodeKey(key);
     }
 
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
