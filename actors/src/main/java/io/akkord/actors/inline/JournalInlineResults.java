@@ -46,10 +46,7 @@ public final class JournalInlineResults {
     /** Neighbouring events are read in one stretch if they are no farther apart than this. */
     private static final long JOINED_GAP = 16;
 
-    /**
-     * Most events of one stretch. Akka's query reads a hundred at a time, and one over exactly a hundred and one events
-     * can wait for ever for the last of them, so a stretch always fits in one read.
-     */
+    /** The most events that one query reads. */
     private static final long LONGEST_STRETCH = 64;
 
     /** Events from the first to the last number, both included. */

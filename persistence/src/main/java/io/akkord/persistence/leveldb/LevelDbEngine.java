@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.persistence.leveldb.engine.JavaLevelDb;
 import io.akkord.persistence.leveldb.file.Manifest;
 import java.io.IOException;
@@ -33,12 +34,14 @@ public enum LevelDbEngine {
     /** The jar has libraries only for these. On other processors the JVM may print a warning before it refuses one. */
     private static final Set<String> X86 = Set.of("amd64", "x86_64", "x86", "i386");
 
-    /** There the library fails at random with "Could not create random access file", once a database has some tables. */
-    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
-
     /** The native library if it loads and works here, and otherwise the Java engine. */
     public static LevelDbEngine ofThisMachine() {
-        boolean isFit = !IS_WINDOWS && X86.contains(System.getProperty("os.arch", ""));
+        // On Windows the library fails at random with "Could not create random access file", once there are some
+        // tables.
+        // On macOS its sync does not flush the cache of the drive.
+        boolean isFit = !OperatingSystem.IS_WINDOWS
+                && !OperatingSystem.IS_MAC
+                && X86.contains(System.getProperty("os.arch", ""));
         return isFit && NativeLibrary.LOADS ? NATIVE : JAVA;
     }
 

@@ -33,6 +33,7 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
+import org.slf4j.LoggerFactory;
 import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
@@ -71,6 +72,7 @@ public final class LevelDbJournal extends AsyncWriteJournal {
     private final Replays replays;
     private final HistoryNumbers numbers;
     private final UnsyncedMarks marks;
+    private boolean hasWarnedOfTags;
 
     /** For Akka; see {@link #start}. */
     public LevelDbJournal(Config settings) throws IOException {
@@ -207,6 +209,14 @@ public final class LevelDbJournal extends AsyncWriteJournal {
     }
 
     private byte[] bytes(PersistentRepr given) {
+        if (given.payload() instanceof Tagged && !hasWarnedOfTags) {
+            hasWarnedOfTags = true;
+            LoggerFactory.getLogger(LevelDbJournal.class)
+                    .warn(
+                            "the events of {} are stored without their tags; give actors whose events are queried by"
+                                    + " tag a journal plugin of their own",
+                            given.persistenceId());
+        }
         PersistentRepr event = (given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given)
                 .withTimestamp(System.currentTimeMillis());
         return StoredMessages.bytes(event)

@@ -1,8 +1,8 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.api.internal.os.OperatingSystem;
-import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.os.Procfs;
 import io.akkord.api.scratch.FileClaim;
 import io.akkord.persistence.chain.HighWaterMark;

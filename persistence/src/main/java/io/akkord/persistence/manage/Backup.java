@@ -5,6 +5,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.checkpoint.CheckpointException;
@@ -133,7 +134,7 @@ public final class Backup {
             Path unfinished = Files.createTempDirectory(above, target.getFileName() + ".unfinished-");
             try {
                 Report report = new Backup(unfinished, results, cluster).write(journal);
-                Files.move(unfinished, target);
+                OpenFiles.move(unfinished, target);
                 DurableFiles.sync(above);
                 return report;
             } finally {

@@ -1,6 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -143,9 +144,11 @@ public final class JournalEdit implements HistoryEdit {
     /** The new journal is as locked as the old one was. */
     private void exchange(Path fresh, Path old) throws IOException {
         heldAnew = LevelDbLock.hold(fresh);
-        Files.move(journal, old);
-        Files.move(fresh, journal);
+        held.moveDirectory(old);
+        heldAnew.moveDirectory(journal);
         DurableFiles.sync(journal.resolveSibling(".").normalize());
+        // Windows deletes no directory whose lock is held.
+        held.close();
         moveMarks(journal, old);
     }
 
@@ -180,7 +183,7 @@ public final class JournalEdit implements HistoryEdit {
         try {
             if (Files.notExists(directory) && Files.exists(old) && HighWaterMarkChanges.isIn(fresh)) {
                 try (LevelDbLock held = LevelDbLock.hold(old)) {
-                    Files.move(fresh, directory);
+                    OpenFiles.move(fresh, directory);
                 }
             }
             if (HighWaterMarkChanges.isIn(directory)) {
@@ -190,6 +193,8 @@ public final class JournalEdit implements HistoryEdit {
             }
             if (isOurs(fresh) && Files.exists(directory)) {
                 try (LevelDbLock held = LevelDbLock.hold(directory)) {
+                    // On Windows, a change that is under way holds only this lock for a moment.
+                    LevelDbLock.hold(fresh).close();
                     DurableFiles.deleteTree(fresh);
                 }
             }

@@ -62,7 +62,7 @@ public final class JournalRepair {
             ends.put(persistenceId, IntactPart.require(reader::forEach, persistenceId, schema, last));
             Map<String, Series<JournalEntry>> anew = last == 0 ? withoutEntry(reader, persistenceId, ends) : Map.of();
             LevelDbRewriter.rewrite(reader, fresh, kept(reader, persistenceId, last), anew);
-            return exchange(fresh, ends);
+            return exchange(held, fresh, ends);
         } catch (IOException e) {
             throw new UncheckedIOException("the journal " + journal + " cannot be replaced", e);
         }
@@ -101,11 +101,11 @@ public final class JournalRepair {
     }
 
     /** Nobody opens the new journal before marks and snapshots fit it. */
-    private Path exchange(Path fresh, Map<String, ChainPosition> ends) throws IOException {
+    private Path exchange(LevelDbLock held, Path fresh, Map<String, ChainPosition> ends) throws IOException {
         Path old = unused("-before-repair-");
-        try (LevelDbLock held = LevelDbLock.hold(fresh)) {
-            Files.move(journal, old);
-            Files.move(fresh, journal);
+        try (LevelDbLock heldAnew = LevelDbLock.hold(fresh)) {
+            held.moveDirectory(old);
+            heldAnew.moveDirectory(journal);
             sync(old.getParent());
             new HighWaterMarkChanges(Set.of(), ends).carryOut(HighWaterMark.directoryBeside(journal));
             snapshots.setAside(id -> ends.containsKey(id) ? ends.get(id).number() : Long.MAX_VALUE);

@@ -19,6 +19,7 @@ import akka.persistence.journal.ReadEventAdapter;
 import akka.persistence.journal.Tagged;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.javadsl.ReadJournal;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
@@ -215,6 +216,10 @@ class LevelDbJournalTest {
                     .endsWith(190L);
             assertThat(Results.await(queries.currentPersistenceIds().runWith(Sink.seq(), system)))
                     .containsExactly("notes");
+            // It would answer a query by tag with nothing.
+            assertThatThrownBy(() -> PersistenceQuery.get(system)
+                            .getReadJournalFor(ReadJournal.class, "akka.persistence.query.journal.leveldb"))
+                    .hasStackTraceContaining("LevelDB write journal");
         } finally {
             end(system);
         }

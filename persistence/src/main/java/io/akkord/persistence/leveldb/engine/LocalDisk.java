@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb.engine;
 
+import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.scratch.Fsync;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** The real disk. An interrupt of the calling thread disturbs no operation, and stays set. */
@@ -58,7 +58,7 @@ final class LocalDisk implements Disk {
     /** Windows cannot sync a directory, but stores a new name when its file is synced. */
     @Override
     public void rename(Path file, Path target) throws IOException {
-        Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+        OpenFiles.move(file, target);
         try (AsynchronousFileChannel renamed = AsynchronousFileChannel.open(target, StandardOpenOption.WRITE)) {
             renamed.force(true);
         }
