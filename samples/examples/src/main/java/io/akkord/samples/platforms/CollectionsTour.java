@@ -10,8 +10,10 @@ import io.akkord.image.Images;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.Datasets;
 import io.akkord.learn.Models;
+import io.akkord.learn.data.Rows;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.Learner;
+import io.akkord.learn.network.Network;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
@@ -51,7 +53,11 @@ public final class CollectionsTour {
                 new Stop("array", "8000000.0", CollectionsTour::array),
                 new Stop("images", "2", CollectionsTour::images),
                 new Stop("linear", "true", session -> learn(session, LogisticRegression.ofCost(1), "linear")),
-                new Stop("boosting", "true", session -> learn(session, Boosting.ofRounds(3), "boosting")));
+                new Stop("boosting", "true", session -> learn(session, Boosting.ofRounds(3), "boosting")),
+                new Stop(
+                        "network",
+                        "true",
+                        session -> learn(session, Network.dense(4).withEpochs(2), "network")));
     }
 
     private static Path numbers() throws IOException {
@@ -123,6 +129,7 @@ public final class CollectionsTour {
         var model = session.compute(
                 learner.fit(Datasets.in(session).of(rows).features("n").classes("size")));
         Models.replace(model, folder);
-        return Models.load(folder).target().equals(model.target());
+        double[][] points = {{1}, {99}};
+        return Models.load(folder).predict(Rows.of(points)).count() == points.length;
     }
 }

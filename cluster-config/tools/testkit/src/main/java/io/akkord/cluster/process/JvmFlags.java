@@ -31,7 +31,6 @@ public record JvmFlags(List<String> flags) {
             .with("-XX:Tier4CompileThreshold=600000")
             .with("-XX:Tier4BackEdgeThreshold=400000");
 
-
     public JvmFlags {
         flags = List.copyOf(flags);
     }

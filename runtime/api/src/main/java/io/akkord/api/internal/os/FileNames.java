@@ -66,7 +66,7 @@ public final class FileNames {
         char[] letters = name.toCharArray();
         for (int i = 0; i < letters.length; i++) {
             if (letters[i] < 0x80 && Character.isLetter(letters[i])) {
-                letters[i] ^= 'a' - 'A';
+                letters[i] = (char) (letters[i] ^ ('a' - 'A'));
             }
         }
         return new String(letters);

@@ -3,13 +3,15 @@ package io.akkord.learn.tree.lightgbm;
 import com.microsoft.ml.lightgbm.lightgbmlib;
 import com.sun.jna.Library;
 import com.sun.jna.Platform;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.os.OperatingSystem;
+import io.akkord.api.scratch.LibraryFolder;
 import io.akkord.learn.data.LearnException;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -106,12 +108,11 @@ public final class NativeLibrary {
     }
 
     private static com.sun.jna.NativeLibrary unpackAndLoad() throws IOException {
-        String name = System.getProperty("os.name");
-        String system =
-                name.startsWith("Mac") ? "osx" : name.startsWith("Windows") ? "windows" : name.toLowerCase(Locale.ROOT);
+        String system = OperatingSystem.IS_MAC ? "osx" : OperatingSystem.IS_WINDOWS ? "windows" : "linux";
         String ending = Map.of("osx", ".dylib", "windows", ".dll").getOrDefault(system, ".so");
         String platform = system + "/" + System.getProperty("os.arch").replace("amd64", "x86_64");
-        Path folder = Files.createTempDirectory("akkord-lightgbm-");
+        Path folder = Files.createTempDirectory(
+                LibraryFolder.get(TaskEnvironment.current().scratch()), "lightgbm-");
         Path file = folder.resolve("lib_lightgbm" + ending);
         try (InputStream packed =
                 lightgbmlib.class.getResourceAsStream("/lightgbm4j/" + platform + "/" + file.getFileName())) {
@@ -123,8 +124,7 @@ public final class NativeLibrary {
                     file.toAbsolutePath().toString(),
                     Platform.isLinux() ? Map.of(Library.OPTION_OPEN_FLAGS, RTLD_LAZY) : Map.of());
         } finally {
-            // What is loaded stays so without its file, and a killed process leaves nothing. Windows refuses, and keeps
-            // them.
+            // What is loaded stays so without its file. Windows refuses, and leaves it to a later process.
             Stream.of(file, folder).forEach(each -> each.toFile().delete());
         }
     }
