@@ -192,7 +192,8 @@ class LevelDbJournalTest {
 
     @Test
     void queriesReadAcrossPagesWhatWasWrittenAndNotDeletedOrRejected() throws Exception {
-        ActorSystem<String> system = start(Behaviors.empty(), "");
+        String asInTheProfile = "class = \"" + LevelDbJournal.class.getName() + "\"";
+        ActorSystem<String> system = start(Behaviors.empty(), asInTheProfile);
         try {
             LevelDbIndex index = (LevelDbIndex) LevelDbJournal.start(system, () -> {});
             Results.await(index.run((journal, keys) -> {
@@ -219,7 +220,7 @@ class LevelDbJournalTest {
             // It would answer a query by tag with nothing.
             assertThatThrownBy(() -> PersistenceQuery.get(system)
                             .getReadJournalFor(ReadJournal.class, "akka.persistence.query.journal.leveldb"))
-                    .hasStackTraceContaining("LevelDB write journal");
+                    .hasStackTraceContaining("is not a LeveldbJournal");
         } finally {
             end(system);
         }

@@ -1,6 +1,5 @@
 package io.akkord.storage.bucket;
 
-import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,12 +59,8 @@ record AwsProfile(String name, Map<String, String> values) {
     }
 
     private static Path file(Variables variables, String variable, String name) {
-        Path home =
-                variables.first("HOME").map(Path::of).or(OperatingSystem::home).orElse(Path.of("/"));
-        return variables
-                .first(variable)
-                .map(Path::of)
-                .orElse(home.resolve(".aws").resolve(name));
+        String home = variables.first("HOME").orElse(System.getProperty("user.home"));
+        return variables.first(variable).map(Path::of).orElse(Path.of(home, ".aws", name));
     }
 
     private static Map<String, String> section(Path file, String name) throws IOException {

@@ -107,7 +107,7 @@ class ServicesTest {
                             .getMethod("of", service.getClass(), kind)
                             .invoke(null, service, theirs))
                     .cause()
-                    .hasMessageContaining("add the dependency org.apache.opendal:opendal");
+                    .hasMessageContaining("<artifactId>opendal</artifactId>");
             Files.writeString(home.resolve(".aws/config"), "[default]\nsso_session = firm\n");
             assertThatThrownBy(() -> classes.loadClass(S3.class.getName())
                             .getMethod("service", String.class, kind)

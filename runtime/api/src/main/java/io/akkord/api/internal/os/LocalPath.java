@@ -1,5 +1,6 @@
 package io.akkord.api.internal.os;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,16 @@ public record LocalPath(String root, String names) {
     /** Compiles a pattern in the syntax of {@link java.nio.file.FileSystem#getPathMatcher} for paths or URLs with slashes. */
     public static Predicate<String> glob(String pattern) {
         PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + comparable(pattern, ":<>\"| "));
-        return name -> matcher.matches(Path.of(comparable(name, ":<>\"| *?")));
+        return name -> matcher.matches(pathOf(comparable(name, ":<>\"| *?")));
+    }
+
+    /** A JVM without a locale can spell only ASCII. Whoever opens a matching file reports that. */
+    private static Path pathOf(String name) {
+        try {
+            return Path.of(name);
+        } catch (InvalidPathException unmappable) {
+            return Path.of(name.replaceAll("[^ -~]", "_"));
+        }
     }
 
     private static String comparable(String text, String forbidden) {
