@@ -150,7 +150,8 @@ class JournalCommandsTest {
         assertThat(flipped.code()).isEqualTo(ExitCode.DAMAGED);
         JsonNode history = first(flipped, "history", "DAMAGED");
         assertThat(history.get("file").asText()).endsWith(".log");
-        assertThat(history.get("offset").asLong()).isPositive();
+        // The damaged record begins before the flipped bit, and may be the first.
+        assertThat(history.get("offset").asLong()).isBetween(0L, Files.size(newestLog(copy)) / 2);
         assertThat(history.get("repair").asText()).contains("akkord journal repair");
         assertThat(first(flipped, "file", "DAMAGED").get("what").asText()).contains("checksum");
         assertThat(listing(copy)).isEqualTo(before);
