@@ -163,6 +163,8 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveSimpleName("Interruption") // It prints what the JVM would print without it.
                 .and()
+                .doNotHaveSimpleName("WindowsOptions") // It answers the launcher of Windows.
+                .and()
                 .doNotHaveSimpleName("TaskOutput") // It wraps the streams, and prints nothing of its own.
                 .should(ACCESS_STANDARD_STREAMS));
     }
