@@ -1,8 +1,8 @@
 package io.akkord.api.internal.os;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.Locale;
