@@ -56,8 +56,21 @@ public final class FileNames {
         String swapped = swapCase(name);
         Path other = file.resolveSibling(swapped);
         try {
-            return !swapped.equals(name) && Files.exists(other) && Files.isSameFile(file, other);
+            return !swapped.equals(name) && exists(other) && Files.isSameFile(file, other);
         } catch (NoSuchFileException gone) {
+            return false;
+        }
+    }
+
+    /** Where names usually collide, an I/O error must not pass for a missing file, which would select another name's entry. */
+    private static boolean exists(Path file) throws IOException {
+        if (!OperatingSystem.IS_WINDOWS && !OperatingSystem.IS_MAC) {
+            return Files.exists(file);
+        }
+        try {
+            file.getFileSystem().provider().checkAccess(file);
+            return true;
+        } catch (NoSuchFileException missing) {
             return false;
         }
     }
@@ -101,7 +114,7 @@ public final class FileNames {
      */
     public static Path entryFor(Path directory, String name) throws IOException {
         Path substitute = directory.resolve(substituteFor(name));
-        if ((OperatingSystem.IS_WINDOWS && isForbiddenOnWindows(name)) || Files.exists(substitute)) {
+        if ((OperatingSystem.IS_WINDOWS && isForbiddenOnWindows(name)) || exists(substitute)) {
             return substitute;
         }
         Path plain = directory.resolve(name);
