@@ -28,9 +28,12 @@ public record LocalPath(String root, String names) {
 
     /** Resolves a path or pattern against the working directory. */
     public static LocalPath of(String given) {
-        if (OperatingSystem.IS_WINDOWS) {
-            return ofWindows(given, start -> Path.of(start).toAbsolutePath().toString());
-        }
+        return OperatingSystem.IS_WINDOWS
+                ? ofWindows(given, start -> Path.of(start).toAbsolutePath().toString())
+                : ofUnix(given);
+    }
+
+    static LocalPath ofUnix(String given) {
         if (hasDrive(given) && Files.notExists(Path.of(given.substring(0, 2)))) {
             throw new IllegalArgumentException(given + " is a path of Windows, but this process runs on "
                     + System.getProperty("os.name") + "; give the path as the workers see it, or a URL");

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,7 +11,7 @@ class LocalPathTest {
 
     @ParameterizedTest
     @CsvSource({
-        "in\\*.csv,                 C:,            /work/in/*.csv",
+        "in\\*.csv,                 C:,            /jobs/in/*.csv",
         "d:\\data/a?.csv,           D:,            /data/a?.csv",
         "D:logs,                    D:,            /current/logs",
         "/E:/from/a/url,            E:,            /from/a/url",
@@ -23,16 +21,15 @@ class LocalPathTest {
         "/mnt/of/a/linux/worker,    '',            /mnt/of/a/linux/worker",
     })
     void everySpellingOfWindowsBecomesARootAndNames(String given, String root, String names) {
-        LocalPath path = LocalPath.ofWindows(given, drive -> drive.isEmpty() ? "C:\\work" : drive + "\\current");
+        LocalPath path = LocalPath.ofWindows(given, drive -> drive.isEmpty() ? "C:\\jobs" : drive + "\\current");
 
         assertThat(path).isEqualTo(new LocalPath(root, names));
         assertThat(LocalPath.ofWindows(path.toString(), drive -> "Z:\\")).isEqualTo(path);
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void aPathWithADriveIsNotTakenForAFolderInTheWorkingDirectory() {
-        assertThatThrownBy(() -> LocalPath.of("C:/Users/ada/out")).hasMessageContaining("is a path of Windows");
+        assertThatThrownBy(() -> LocalPath.ofUnix("Q:/Users/ada/out")).hasMessageContaining("is a path of Windows");
     }
 
     @Test
