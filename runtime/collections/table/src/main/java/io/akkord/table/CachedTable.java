@@ -2,9 +2,11 @@ package io.akkord.table;
 
 import io.akkord.api.GraphId;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.value.Extent;
 import java.util.List;

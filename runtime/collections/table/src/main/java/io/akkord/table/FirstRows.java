@@ -3,6 +3,7 @@ package io.akkord.table;
 import io.akkord.api.Task;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Names;

@@ -5,6 +5,7 @@ import io.akkord.api.Portable;
 import io.akkord.api.Task;
 import io.akkord.table.function.FunctionBinding;
 import io.akkord.table.function.Signature;
+import io.akkord.table.query.Runner;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.ClassToken;
 import java.util.List;

@@ -9,6 +9,8 @@ import io.akkord.table.function.MacroBinding;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Notices;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
+import io.akkord.table.query.SqlContext;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.FileReferences;

@@ -5,6 +5,8 @@ import io.akkord.api.StableHash;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
+import io.akkord.table.query.SchemaCache;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import java.util.ArrayList;

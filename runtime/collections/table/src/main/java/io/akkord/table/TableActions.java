@@ -4,13 +4,17 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
+import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
+import io.akkord.table.query.SchemaCache;
 import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.ToJava;
+import io.akkord.table.write.WriteOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -287,7 +291,7 @@ public abstract sealed class TableActions permits Table {
      * output methods.
      */
     public TableWriter write() {
-        return new TableWriter(self(), false, List.of(), false);
+        return new TableWriter(self(), WriteOptions.DEFAULT);
     }
 
     /** Returns the actions of this table as tasks, which you can submit yourself or use in a larger graph. */

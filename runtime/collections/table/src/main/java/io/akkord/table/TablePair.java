@@ -2,6 +2,7 @@ package io.akkord.table;
 
 import io.akkord.table.engine.Sql;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.query.SchemaCache;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;

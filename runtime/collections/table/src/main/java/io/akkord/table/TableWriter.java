@@ -8,6 +8,7 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.schema.Column;
@@ -19,6 +20,9 @@ import io.akkord.table.value.Names;
 import io.akkord.table.write.FilePiece;
 import io.akkord.table.write.OutputFile;
 import io.akkord.table.write.PartSink;
+import io.akkord.table.write.SingleFile;
+import io.akkord.table.write.WriteOptions;
+import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes a table to a directory, a single file or an output stream. Obtain a writer from {@link TableActions#write}.
@@ -44,15 +49,11 @@ public final class TableWriter {
     private static final String FORMULA = "^([\\t\\r\\n]|\\s*[-=+@\uff0d\uff1d\uff0b\uff20])";
 
     private final Table table;
-    private final boolean overwrites;
-    private final List<String> keys;
-    private final boolean escapesFormulas;
+    private final WriteOptions options;
 
-    TableWriter(Table table, boolean overwrites, List<String> keys, boolean escapesFormulas) {
-        this.escapesFormulas = escapesFormulas;
+    TableWriter(Table table, WriteOptions options) {
         this.table = table;
-        this.overwrites = overwrites;
-        this.keys = keys;
+        this.options = options;
     }
 
     /**
@@ -64,7 +65,33 @@ public final class TableWriter {
      * partition's subdirectory, such as {@code sales/city=Ulm}.
      */
     public TableWriter overwrite() {
-        return new TableWriter(table, true, keys, escapesFormulas);
+        return in(Mode.OVERWRITE, List.of(), "");
+    }
+
+    /** Returns a writer that adds the rows to a Delta Lake table or a database table, which it creates if it is missing. */
+    public TableWriter append() {
+        return in(Mode.APPEND, List.of(), "");
+    }
+
+    /**
+     * Returns a writer that replaces the rows of a Delta Lake table or a database table whose keys equal those of a new
+     * row, and adds the other new rows. This is also known as an upsert. The table is created if it is missing.
+     *
+     * <p>The write fails if two new rows have the same key, or if a key of a new row is NULL.
+     *
+     * @param key the first column of the key
+     * @param more further columns of the key
+     */
+    public TableWriter merge(String key, String... more) {
+        return in(
+                Mode.MERGE,
+                Names.requireDistinct(
+                        Stream.concat(Stream.of(key), Stream.of(more)).toList()),
+                "");
+    }
+
+    private TableWriter in(Mode mode, List<String> keys, String condition) {
+        return new TableWriter(table, options.with(mode, keys, condition));
     }
 
     /**
@@ -79,7 +106,7 @@ public final class TableWriter {
      * @throws TableException if a column is listed twice; a missing column is reported when the table is written
      */
     public TableWriter partitionBy(String... columns) {
-        return new TableWriter(table, overwrites, Names.requireDistinct(List.of(columns)), escapesFormulas);
+        return new TableWriter(table, options.partitionedBy(Names.requireDistinct(List.of(columns))));
     }
 
     /**
@@ -91,7 +118,7 @@ public final class TableWriter {
      * other format with this option fails.
      */
     public TableWriter escapeFormulas() {
-        return new TableWriter(table, overwrites, keys, true);
+        return new TableWriter(table, options.escapingFormulas());
     }
 
     /**
@@ -145,9 +172,10 @@ public final class TableWriter {
         // The write begins before the inputs are listed, so that its commit detects every change that they lack.
         OutputFolder output = table.runner
                 .step("folder")
-                .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, overwrites));
+                .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, options.overwritesFiles()));
         Query query = plan(format);
         List<String> names = Names.of(query.columns());
+        List<String> keys = options.partitionColumns();
         List<String> spelled = keys.stream()
                 .map(key -> names.get(Names.require(key, names, "the table")))
                 .toList();
@@ -177,7 +205,7 @@ public final class TableWriter {
         OutputFormat format = OutputFormat.ofName(url);
         boolean isArray =
                 Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
-        SingleFile file = new SingleFile(url, overwrites);
+        SingleFile file = new SingleFile(url, options.overwritesFiles());
         Recorded.value("the place of the file " + url, file::requireWritable);
         if (Recorded.mayChangeCalls()) {
             // A replay repeats the calls that compute the rows, but not the writing.
@@ -220,14 +248,17 @@ public final class TableWriter {
             BiFunction<KeptPartitions<FilePiece>, Integer, FilePiece> fetch,
             Destination destination)
             throws IOException {
-        if (!keys.isEmpty()) {
-            throw new TableException("one file cannot be partitioned by " + keys
+        if (!options.partitionColumns().isEmpty()) {
+            throw new TableException("one file cannot be partitioned by " + options.partitionColumns()
                     + "; write a directory, for example with parquet(folder)");
         }
         Query query = plan(format);
         List<Task<FilePiece>> pieces = query.adapts() ? List.of() : query.partitions(new FilePiece.Writer(format));
         OutputFile file = new OutputFile(
-                format, query.columns(), isJsonArray, escapesFormulas ? CsvOutput.Target.SPREADSHEET : target);
+                format,
+                query.columns(),
+                isJsonArray,
+                options.escapesFormulas() ? CsvOutput.Target.SPREADSHEET : target);
         boolean isOnePiece = pieces.size() == 1;
         if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
@@ -252,7 +283,7 @@ public final class TableWriter {
     }
 
     private Query plan(OutputFormat format) {
-        if (!escapesFormulas) {
+        if (!options.escapesFormulas()) {
             return table.plan();
         }
         if (!OutputFile.isCsv(format)) {
@@ -264,7 +295,7 @@ public final class TableWriter {
 
     private Expr withoutFormulas(Column column) {
         Expr value = Exprs.col(column.name());
-        if (Names.indexOf(column.name(), keys) >= 0) {
+        if (Names.indexOf(column.name(), options.partitionColumns()) >= 0) {
             return value;
         }
         return (CsvOutput.isText(column)

@@ -21,6 +21,8 @@ import io.akkord.table.query.Notices;
 import io.akkord.table.query.QueryLabels;
 import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
+import io.akkord.table.query.SqlContext;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.TableFacts;

@@ -1,4 +1,4 @@
-package io.akkord.table;
+package io.akkord.table.query;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
@@ -10,8 +10,6 @@ import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.query.Outputs;
-import io.akkord.table.query.Query;
 import io.akkord.table.stage.Output;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Extent;
@@ -23,14 +21,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Results that a graph has made durable, for later graphs to read. */
-record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
+public record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     /** About so many values, or stored bytes, are fetched at once. */
     private static final long SLICE_VALUES = 500_000;
 
     private static final long SLICE_BYTES = 8 << 20;
 
     /** Kept until it is deleted. */
-    static <R> KeptPartitions<R> published(Runner runner, Query query, Output<R, List<Extent>> output) {
+    public static <R> KeptPartitions<R> published(Runner runner, Query query, Output<R, List<Extent>> output) {
         String name = nameOf(runner);
         Task<List<Extent>> all = runner.session().published(name);
         return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> {
@@ -40,7 +38,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
-    static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
+    public static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
         String name = nameOf(runner);
         return awaited(runner, GraphId.of(name), () -> runner.labels()
                 .running()
@@ -66,24 +64,24 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
         }
     }
 
-    List<Task<R>> results() {
+    public List<Task<R>> results() {
         return IntStream.range(0, extents.size())
                 .mapToObj(i -> Task.<R>of(graph, Outputs.key(i)))
                 .toList();
     }
 
     /** One result for this program. No graph is needed for that, and no worker holds it. */
-    R fetch(int partition) {
+    public R fetch(int partition) {
         return fetch(runner.session(), partition);
     }
 
     /** Like {@link #fetch}, but a replay of the current task gets the result again, even after the graph was deleted. */
-    R fetchRecorded(int partition) {
+    public R fetchRecorded(int partition) {
         return runner.session().compute(Task.<R>of(graph, Outputs.key(partition)));
     }
 
     /** Like {@link #fetch}, for a result that a replay of the current task does not ask for. */
-    R fetchUnrecorded(int partition) {
+    public R fetchUnrecorded(int partition) {
         return fetch(RuntimeSession.of(runner.session()).unrecorded(), partition);
     }
 
@@ -93,7 +91,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     /** Deletes it unless a user has named it, also in a thread that was interrupted. */
-    void release() {
+    public void release() {
         boolean wasInterrupted = Thread.interrupted();
         try {
             if (runner.name().isEmpty()) {
@@ -107,7 +105,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     }
 
     /** The values of all rows of a query, of which one slice is in memory at a time. */
-    static Stream<List<@Nullable Object>> rows(Runner runner, Query query) {
+    public static Stream<List<@Nullable Object>> rows(Runner runner, Query query) {
         KeptPartitions<Partition> stored = temporary(runner, query, new Outputs.KeptRows());
         List<Task<Partition>> partitions = stored.results();
         List<Task<Batch>> slices = new ArrayList<>();

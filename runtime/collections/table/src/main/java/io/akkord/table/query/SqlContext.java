@@ -1,8 +1,6 @@
-package io.akkord.table;
+package io.akkord.table.query;
 
 import io.akkord.table.engine.Binding;
-import io.akkord.table.query.ColumnUse;
-import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.SqlTokens;
@@ -20,13 +18,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The time zone and the macros of a {@link Tables}. */
-record SqlContext(ZoneId zone, List<Macro> macros) {
-    static final SqlContext DEFAULT = new SqlContext(ZoneOffset.UTC, List.of());
+public record SqlContext(ZoneId zone, List<Macro> macros) {
+    public static final SqlContext DEFAULT = new SqlContext(ZoneOffset.UTC, List.of());
 
     /** What a query needs to call a macro. This includes the needs of the macros that it calls, whose bindings come first. */
-    record Macro(String name, List<Binding> bindings, Map<String, Relation> tables) {}
+    public record Macro(String name, List<Binding> bindings, Map<String, Relation> tables) {}
 
-    SqlContext with(Macro macro) {
+    public SqlContext with(Macro macro) {
         return new SqlContext(
                 zone,
                 Stream.concat(
@@ -36,7 +34,7 @@ record SqlContext(ZoneId zone, List<Macro> macros) {
     }
 
     /** Adds the macros that a query calls, and the tables that these read. */
-    Relation.Select withMacros(Relation.Select select) {
+    public Relation.Select withMacros(Relation.Select select) {
         if (macros.isEmpty()) {
             return select;
         }
@@ -73,7 +71,7 @@ record SqlContext(ZoneId zone, List<Macro> macros) {
     }
 
     /** Adds the time zone to the result of a query. It then holds for all that the query reads. */
-    Relation applyTo(Relation result) {
+    public Relation applyTo(Relation result) {
         requireZoneOfPivots(result, Collections.newSetFromMap(new IdentityHashMap<>()));
         List<Binding> bindings = new ArrayList<>(TimeZoneBinding.of(zone));
         if (bindings.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.akkord.table;
+package io.akkord.table.write;
 
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
@@ -13,14 +13,14 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /** One file that the calling thread writes, compressed as its name says. */
-record SingleFile(String url, boolean overwrites) {
+public record SingleFile(String url, boolean overwrites) {
 
-    interface Access<T> {
+    public interface Access<T> {
         T run() throws IOException;
     }
 
     /** Returns true, or throws the reason why the file may not be written. */
-    boolean requireWritable() {
+    public boolean requireWritable() {
         Storage storage = Storage.unguarded();
         return reporting(() -> {
             TableFormats.whyNotWrite(storage, url).ifPresent(why -> {
@@ -33,14 +33,14 @@ record SingleFile(String url, boolean overwrites) {
         });
     }
 
-    void write(Storage.Content content) {
+    public void write(Storage.Content content) {
         if (!reporting(() -> create(compressed(content)))) {
             throw exists();
         }
     }
 
     /** Writes the file unless an earlier attempt of the current task has, which may have ended before it could record that. */
-    void writeOnce(Storage.Content content) {
+    public void writeOnce(Storage.Content content) {
         Storage.Content bytes = compressed(content);
         if (!Recorded.value("the writing of " + url, () -> reporting(() -> create(bytes) || holds(bytes)))) {
             throw exists();
@@ -76,7 +76,7 @@ record SingleFile(String url, boolean overwrites) {
         };
     }
 
-    <T> T reporting(Access<T> access) {
+    public <T> T reporting(Access<T> access) {
         try {
             return access.run();
         } catch (IOException e) {

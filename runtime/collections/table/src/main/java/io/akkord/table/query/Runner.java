@@ -1,15 +1,9 @@
-package io.akkord.table;
+package io.akkord.table.query;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.QueryLabel;
-import io.akkord.table.query.Notices;
-import io.akkord.table.query.Query;
-import io.akkord.table.query.QueryLabels;
-import io.akkord.table.query.RejectTables;
-import io.akkord.table.query.Relation;
-import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.TableException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -21,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param name of the action's graph; its other graphs get names that begin with it
  */
-record Runner(
+public record Runner(
         Session session,
         long partitionBytes,
         long resultBytes,
@@ -31,40 +25,40 @@ record Runner(
         SqlContext context,
         Optional<String> name) {
     /** Leaves room for the steps. */
-    static final int LONGEST_NAME = 80;
+    public static final int LONGEST_NAME = 80;
 
-    Runner named(Optional<String> other) {
+    public Runner named(Optional<String> other) {
         return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, context, other);
     }
 
-    Runner sized(long partition, long result) {
+    public Runner sized(long partition, long result) {
         return new Runner(session, partition, result, notices, rejects, labels, context, name);
     }
 
-    Runner telling(Notices other) {
+    public Runner telling(Notices other) {
         return new Runner(session, partitionBytes, resultBytes, other, rejects, labels, context, name);
     }
 
-    Runner in(SqlContext other) {
+    public Runner in(SqlContext other) {
         return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, other, name);
     }
 
     /** For a statement, whose graphs are labelled apart from those of others. */
-    Runner forStatement() {
+    public Runner forStatement() {
         return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), context, name);
     }
 
     /** For a further graph of the same action. */
-    Runner step(String step) {
+    public Runner step(String step) {
         return named(name.map(first -> first + "." + step));
     }
 
     /** For questions that are no action. */
-    Runner unnamed() {
+    public Runner unnamed() {
         return named(Optional.empty());
     }
 
-    Query plan(Relation relation) {
+    public Query plan(Relation relation) {
         return plan(relation, true);
     }
 
@@ -82,23 +76,23 @@ record Runner(
     }
 
     /** Plans an action that reads rows, and reports those that it will skip. */
-    Query planReading(Relation relation, boolean adapts) {
+    public Query planReading(Relation relation, boolean adapts) {
         Query query = plan(relation, adapts);
         skippedBy(query).forEach(source -> source.reports().forEach(notices::warn));
         return query;
     }
 
-    List<SkippedRows> skippedBy(Query query) {
+    public List<SkippedRows> skippedBy(Query query) {
         return reported(
                 labels.step("check"),
                 () -> rejects.count(session, query, step("rejects").name()));
     }
 
-    <T> T compute(Task<T> task) {
+    public <T> T compute(Task<T> task) {
         return compute(labels.running(), task);
     }
 
-    <T> T compute(QueryLabel label, Task<T> task) {
+    public <T> T compute(QueryLabel label, Task<T> task) {
         return reported(label, () -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
     }
 
@@ -106,7 +100,7 @@ record Runner(
         return reported(() -> label.during(work));
     }
 
-    static <T> T reported(Supplier<T> work) {
+    public static <T> T reported(Supplier<T> work) {
         try {
             return work.get();
         } catch (TaskFailedException failed) {

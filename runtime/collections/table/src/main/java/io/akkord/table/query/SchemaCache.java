@@ -1,8 +1,7 @@
-package io.akkord.table;
+package io.akkord.table.query;
 
 import io.akkord.api.Session;
 import io.akkord.api.internal.Recorded;
-import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import java.util.Collections;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Caches what is known about the columns of a table. To ask costs a graph, so tables with the same columns share it. Each run of a
  * task has a cache of its own, because its calls must not depend on what its process has asked before. For any thread.
  */
-final class SchemaCache {
+public final class SchemaCache {
     private final Known given;
     private final Known ofProgram;
     private final Map<Session, Known> ofRuns = Collections.synchronizedMap(new WeakHashMap<>(0));
@@ -41,7 +40,7 @@ final class SchemaCache {
         this.ofProgram = given.copy();
     }
 
-    static SchemaCache of(Relation relation) {
+    public static SchemaCache of(Relation relation) {
         if (relation instanceof Relation.Narrowable rows) {
             return of(rows.whole());
         }
@@ -52,7 +51,7 @@ final class SchemaCache {
                         : null));
     }
 
-    static SchemaCache ofNames(List<String> names) {
+    public static SchemaCache ofNames(List<String> names) {
         return new SchemaCache(new Known(names, null));
     }
 
@@ -60,7 +59,7 @@ final class SchemaCache {
         return Recorded.mayChangeCalls() ? ofRuns.computeIfAbsent(Session.current(), run -> given.copy()) : ofProgram;
     }
 
-    List<Column> columns(Supplier<List<Column>> ask) {
+    public List<Column> columns(Supplier<List<Column>> ask) {
         Known known = known();
         List<Column> columns = known.columns;
         if (columns == null) {
@@ -70,7 +69,7 @@ final class SchemaCache {
         return columns;
     }
 
-    List<Column> sampled(Supplier<List<Column>> ask) {
+    public List<Column> sampled(Supplier<List<Column>> ask) {
         Known known = known();
         List<Column> columns = known.columns == null ? known.sampled : known.columns;
         if (columns == null) {
@@ -80,7 +79,7 @@ final class SchemaCache {
         return columns;
     }
 
-    List<String> names(Supplier<List<Column>> ask) {
+    public List<String> names(Supplier<List<Column>> ask) {
         Known known = known();
         List<String> names = known.names;
         if (names == null) {

@@ -1,4 +1,4 @@
-package io.akkord.table;
+package io.akkord.table.query;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.QuarantinedException;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** What a user is told of a failed task. The engine speaks of statements that the user has not written, and advises what cannot be done here. */
-final class QueryErrors {
+public final class QueryErrors {
     private record Rewrite(Pattern engines, String ours) {
         Rewrite(String engines, String ours) {
             this(Pattern.compile(engines, Pattern.DOTALL), ours);
@@ -47,7 +47,7 @@ final class QueryErrors {
 
     private QueryErrors() {}
 
-    static String of(Throwable cause) {
+    public static String of(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof SQLException) {
             for (Rewrite rewrite : REWRITES) {

@@ -1,0 +1,69 @@
+package io.akkord.table.write;
+
+import io.akkord.table.schema.TableException;
+import java.util.List;
+
+/**
+ * What the methods of a table's writer have chosen.
+ *
+ * @param keys the columns that identify a row in a merge
+ * @param condition the SQL condition of the rows to replace, or an empty text
+ * @param addsColumns whether columns that the destination lacks are added to it
+ */
+public record WriteOptions(
+        Mode mode,
+        List<String> keys,
+        String condition,
+        List<String> partitionColumns,
+        boolean addsColumns,
+        boolean escapesFormulas) {
+    public static final WriteOptions DEFAULT = new WriteOptions(Mode.CREATE, List.of(), "", List.of(), false, false);
+
+    /** What happens to the rows that the destination already has. */
+    public enum Mode {
+        CREATE("write()"),
+        APPEND("append()"),
+        OVERWRITE("overwrite()"),
+        REPLACE_WHERE("replaceWhere(condition)"),
+        MERGE("merge(keys)");
+
+        private final String method;
+
+        Mode(String method) {
+            this.method = method;
+        }
+
+        /** The call that chooses this mode, for messages. */
+        public String method() {
+            return method;
+        }
+    }
+
+    public WriteOptions with(Mode chosen, List<String> mergeKeys, String replaced) {
+        if (mode != Mode.CREATE && mode != chosen) {
+            throw new TableException(chosen.method + " cannot be combined with " + mode.method + "; call one of them");
+        }
+        return new WriteOptions(chosen, mergeKeys, replaced, partitionColumns, addsColumns, escapesFormulas);
+    }
+
+    public WriteOptions partitionedBy(List<String> columns) {
+        return new WriteOptions(mode, keys, condition, columns, addsColumns, escapesFormulas);
+    }
+
+    public WriteOptions addingColumns() {
+        return new WriteOptions(mode, keys, condition, partitionColumns, true, escapesFormulas);
+    }
+
+    public WriteOptions escapingFormulas() {
+        return new WriteOptions(mode, keys, condition, partitionColumns, addsColumns, true);
+    }
+
+    /** Whether plain files replace what is there. Throws if an option needs a table with a log. */
+    public boolean overwritesFiles() {
+        if (addsColumns || (mode != Mode.CREATE && mode != Mode.OVERWRITE)) {
+            throw new TableException("plain files do not support " + (addsColumns ? "mergeSchema()" : mode.method)
+                    + "; write a Delta Lake table with delta(url)");
+        }
+        return mode == Mode.OVERWRITE;
+    }
+}
