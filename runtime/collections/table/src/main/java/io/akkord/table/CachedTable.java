@@ -10,7 +10,6 @@ import io.akkord.table.query.Runner;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.value.Extent;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +30,9 @@ import java.util.stream.Stream;
 public final class CachedTable extends Table implements AutoCloseable {
     private final List<GraphId> graphs;
 
-    private CachedTable(KeptPartitions<Partition> stored, TableFacts facts, Optional<String> plan) {
+    private CachedTable(KeptPartitions<Partition> stored, TableFacts facts, Stream<String> others) {
         super(stored.runner().unnamed(), new Relation.Computed(facts, stored.results()));
-        this.graphs = Stream.concat(Stream.of(stored.graph()), plan.map(GraphId::of).stream())
+        this.graphs = Stream.concat(Stream.of(stored.graph()), others.map(GraphId::of))
                 .toList();
     }
 
@@ -44,7 +43,16 @@ public final class CachedTable extends Table implements AutoCloseable {
         return new CachedTable(
                 stored,
                 new TableFacts("cached rows", query.columns(), rows, expected.statistics(), true, expected.guesses()),
-                runner.step("plan").name());
+                graphsBeside(runner));
+    }
+
+    /** The plan, and the rows that earlier runs under the same name have stored. */
+    private static Stream<String> graphsBeside(Runner runner) {
+        return Stream.concat(
+                Stream.of("plan", "inputs").flatMap(step -> runner.step(step).name().stream()),
+                runner.observer().stream()
+                        .flatMap(job -> job.formerNames().stream())
+                        .map(name -> "published." + name));
     }
 
     /**

@@ -52,11 +52,11 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
-     * Returns a copy of this table whose action runs as a named graph and can be resumed. If the program is killed and
-     * then runs the same action under the same name, Akkord reuses the work that it has stored.
+     * Returns a copy of this table whose action is a job that can safely be started again. A job that was killed resumes
+     * its stored work. A job that failed or was cancelled is planned anew, unless its output was committed after all.
      *
-     * <p>A name identifies one action on the input files as they were in the first run. Use a new name for another
-     * action or for changed files. The query plan is stored in a separate graph, {@code NAME.plan}.
+     * <p>A job that has succeeded returns its recorded result, and warns if its input files or its output have changed
+     * since. Use a new name for another action. The names of the job's graphs begin with the given name.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales").named("convert-2026-01").write().parquet("converted");
@@ -64,13 +64,26 @@ public sealed class Table extends TableActions permits CachedTable {
      *
      * @param graph the graph name, with at most 80 characters
      * @throws IllegalArgumentException if the name is too long
+     * @see #rerunIfChanged()
      */
     public Table named(String graph) {
         if (graph.length() > Runner.LONGEST_NAME) {
             throw new IllegalArgumentException(
                     "the name is \"" + graph + "\"; it may have at most " + Runner.LONGEST_NAME + " characters");
         }
-        return new Table(runner.named(Optional.of(GraphId.of(graph).value())), relation, heading);
+        return in(runner.named(Optional.of(GraphId.of(graph).value())));
+    }
+
+    /**
+     * Returns a copy whose {@linkplain #named named} action runs again, instead of warning, if its query, its input files
+     * or its output have changed since it succeeded. An action that appends then appends all its rows again.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales").named("convert").rerunIfChanged().write().overwrite().parquet("converted");
+     * }</pre>
+     */
+    public Table rerunIfChanged() {
+        return in(runner.rerunningIfChanged());
     }
 
     /**
@@ -445,8 +458,12 @@ public sealed class Table extends TableActions permits CachedTable {
         return this;
     }
 
+    Table in(Runner other) {
+        return new Table(other, relation, heading);
+    }
+
     Table unnamed() {
-        return new Table(runner.unnamed(), relation, heading);
+        return in(runner.unnamed());
     }
 
     Table select(List<Expr> columns, String clauses) {

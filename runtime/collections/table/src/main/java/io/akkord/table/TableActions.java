@@ -4,6 +4,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
+import io.akkord.table.internal.job.Job;
 import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
@@ -127,7 +128,7 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public long count() {
-        return runner.compute(tasks().count());
+        return Job.compute(runner, attempt -> self().in(attempt).tasks().count());
     }
 
     /**
@@ -140,8 +141,10 @@ public abstract sealed class TableActions permits Table {
      * @see #toList
      */
     public List<Row> rows() {
-        Query query = plan();
-        return TableTasks.rowsOf(Names.of(query.columns()), runner.compute(tasks().fetch(query)));
+        return asJob(table -> {
+            Query query = table.plan();
+            return TableTasks.rowsOf(Names.of(query.columns()), table.runner.compute(tasks().fetch(query)));
+        });
     }
 
     /**
@@ -165,9 +168,13 @@ public abstract sealed class TableActions permits Table {
      *     {@link Tables#withResultBytes}
      */
     public <T> List<T> toList(Class<T> type) {
-        Query query = plan();
-        Function<List<@Nullable Object>, T> maker = maker(type, query);
-        return runner.compute(tasks().fetch(query)).rows().stream().map(maker).toList();
+        return asJob(table -> {
+            Query query = table.plan();
+            Function<List<@Nullable Object>, T> maker = maker(type, query);
+            return table.runner.compute(tasks().fetch(query)).rows().stream()
+                    .map(maker)
+                    .toList();
+        });
     }
 
     /**
@@ -182,10 +189,12 @@ public abstract sealed class TableActions permits Table {
      * }</pre>
      */
     public Stream<Row> stream() {
-        Query query = plan();
-        heading.columns(query::columns);
-        List<String> names = Names.of(query.columns());
-        return KeptPartitions.rows(runner, query).map(values -> new Row(names, values));
+        return asJob(table -> {
+            Query query = table.plan();
+            heading.columns(query::columns);
+            List<String> names = Names.of(query.columns());
+            return KeptPartitions.rows(table.runner, query).map(values -> new Row(names, values));
+        });
     }
 
     /**
@@ -199,9 +208,11 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails, or a component has no column
      */
     public <T> Stream<T> stream(Class<T> type) {
-        Query query = plan();
-        Function<List<@Nullable Object>, T> maker = maker(type, query);
-        return KeptPartitions.rows(runner, query).map(maker);
+        return asJob(table -> {
+            Query query = table.plan();
+            Function<List<@Nullable Object>, T> maker = maker(type, query);
+            return KeptPartitions.rows(table.runner, query).map(maker);
+        });
     }
 
     /**
@@ -214,7 +225,7 @@ public abstract sealed class TableActions permits Table {
      * @see Table#limit
      */
     public List<Row> head(int rows) {
-        return FirstRows.of(self(), rowCount(rows)).rows();
+        return first(rowCount(rows)).rows();
     }
 
     /**
@@ -228,7 +239,7 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public String toText(int rows) {
-        FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
+        FirstRows head = first(rowCount(rows) + 1);
         return RowFormatter.of(
                 head.columns(), head.rows(), rows, runner.context().zone());
     }
@@ -283,7 +294,7 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public CachedTable cache() {
-        return CachedTable.of(runner, plan());
+        return asJob(table -> CachedTable.of(table.runner, table.plan()));
     }
 
     /**
@@ -297,6 +308,15 @@ public abstract sealed class TableActions permits Table {
     /** Returns the actions of this table as tasks, which you can submit yourself or use in a larger graph. */
     public TableTasks tasks() {
         return new TableTasks(self());
+    }
+
+    /** Runs an action on this table, or on a copy that belongs to the current attempt if the table is named. */
+    <R> R asJob(Function<Table, R> action) {
+        return Job.read(runner, attempt -> action.apply(self().in(attempt)));
+    }
+
+    private FirstRows first(long rows) {
+        return asJob(table -> FirstRows.of(table, rows));
     }
 
     Query plan() {

@@ -29,6 +29,10 @@ public final class TableArrays {
      * @throws TableException if a column is incompatible with the element type, or the element type is complex
      */
     public static Chunked matrix(Table table, DType type) {
+        return table.asJob(attempt -> counted(attempt, type));
+    }
+
+    private static Chunked counted(Table table, DType type) {
         Query query = table.tasks().query();
         for (Column column : query.columns()) {
             boolean fits = type == DType.BOOLEAN

@@ -28,13 +28,13 @@ public final class TableTasks {
 
     /** Returns a task that collects all rows, subject to the limit of {@link Tables#withResultBytes}. */
     public Task<List<Row>> rows() {
-        Query query = table.plan();
+        Query query = table.asJob(Table::plan);
         return Task.combine(TableTasks::rowsOf, Names.of(query.columns()), fetch(query));
     }
 
     /** Returns a task that counts the rows. */
     public Task<Long> count() {
-        return fetch(table.select(Exprs.count()).plan()).map(TableTasks::countOf);
+        return fetch(table.select(Exprs.count()).asJob(Table::plan)).map(TableTasks::countOf);
     }
 
     /**
@@ -51,7 +51,7 @@ public final class TableTasks {
      * number of partitions is fixed.
      */
     public Query query() {
-        return table.runner.planReading(table.relation, false);
+        return table.asJob(attempt -> attempt.runner.planReading(attempt.relation, false));
     }
 
     Task<Batch> fetch(Query query) {

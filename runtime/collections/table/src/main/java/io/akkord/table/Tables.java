@@ -78,6 +78,8 @@ public final class Tables {
                 new RejectTables(),
                 new QueryLabels(),
                 SqlContext.DEFAULT,
+                Optional.empty(),
+                false,
                 Optional.empty()));
     }
 

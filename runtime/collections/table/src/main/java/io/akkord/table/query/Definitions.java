@@ -59,6 +59,10 @@ final class Definitions {
                 : once;
     }
 
+    List<TableSource> scanned() {
+        return List.copyOf(sources.keySet());
+    }
+
     List<SourceUse> uses(Planner.Answer answer) {
         List<Integer> listed = List.copyOf(sources.values());
         return IntStream.range(0, listed.size())

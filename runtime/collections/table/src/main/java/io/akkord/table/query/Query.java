@@ -22,12 +22,14 @@ public final class Query {
     private final Map<Integer, Relation.Computed> leaves;
     private final Optional<StageGraph> graph;
     private final List<SourceUse> sources;
+    private final List<TableSource> scanned;
 
     private Query(Definitions definitions, long partitionBytes, Planner.Answer answer) {
         this.request = definitions.request(partitionBytes);
         this.answer = answer;
         this.plan = answer.plan();
         this.sources = definitions.uses(answer);
+        this.scanned = definitions.scanned();
         this.leaves = definitions.leaves(answer);
         this.graph = adapts() ? Optional.empty() : Optional.of(new StageGraph(plan, definitions.bindings(), leaves));
     }
@@ -110,7 +112,20 @@ public final class Query {
                 .into(sink);
     }
 
-    List<SourceUse> sources() {
+    /** The listed sources, in the order of {@link #scanned}. */
+    public List<SourceUse> sources() {
         return sources;
+    }
+
+    public List<TableSource> scanned() {
+        return scanned;
+    }
+
+    /** The labels of the databases that the query reads. */
+    public List<String> databases() {
+        return leaves.values().stream()
+                .map(leaf -> leaf.facts().label())
+                .filter(label -> label.startsWith("jdbc:"))
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.table.query;
 
-import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.source.TableSource;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,20 +26,20 @@ public final class RejectTables {
 
     private final Map<Key, SkippedRows> latest = new LinkedHashMap<>();
 
-    /** @param name begins the names of the graphs, so that a resumed action does not count again */
-    public List<SkippedRows> count(Session session, Query query, Optional<String> name) {
+    /** The graphs of a named runner are named too, so that a resumed action does not count again. */
+    List<SkippedRows> count(Runner runner, Query query) {
         // The calls of a task must not depend on what its process has counted before.
-        boolean mayReuse = name.isEmpty() && !Recorded.mayChangeCalls();
+        boolean mayReuse = runner.name().isEmpty() && !Recorded.mayChangeCalls();
         List<SkippedRows> all = new ArrayList<>();
         for (SourceUse source : query.sources()) {
             if (!SkippedRows.partitionsOf(source.listing()).isEmpty()) {
                 TableSource.Listing listing = source.mayLeaveOutFiles()
-                        ? session.compute(Task.call(SourceUse::wantedFiles, source))
+                        ? runner.session().compute(Task.call(SourceUse::wantedFiles, source))
                         : source.listing();
                 SkippedRows skipped = remembered().stream()
                         .filter(known -> mayReuse && known.isOf(listing))
                         .findFirst()
-                        .orElseGet(() -> count(session, listing, name));
+                        .orElseGet(() -> count(runner, listing));
                 remember(
                         new Key(
                                 skipped.settings().errorsTable(),
@@ -53,14 +51,11 @@ public final class RejectTables {
         return all;
     }
 
-    private SkippedRows count(Session session, TableSource.Listing listing, Optional<String> name) {
+    private SkippedRows count(Runner runner, TableSource.Listing listing) {
         Task<List<List<Tally>>> counting = SkippedRows.counting(listing);
         // A hash is the same in each run of a program, and differs when a closed cache's name is used for other files.
         long scan = Integer.toUnsignedLong(listing.toString().hashCode());
-        return new SkippedRows(
-                scan,
-                listing,
-                name.isPresent() ? session.compute(name.get() + "-" + scan, counting) : session.compute(counting));
+        return new SkippedRows(scan, listing, runner.step("rejects-" + scan).await(counting));
     }
 
     /** The tables of rejects and of their files, by those of their names that are wanted. */

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * Plans and runs the graphs of an action, and says what went wrong in them.
  *
  * @param name of the action's graph; its other graphs get names that begin with it
+ * @param observer present within an attempt of a named job
  */
 public record Runner(
         Session session,
@@ -23,34 +24,81 @@ public record Runner(
         RejectTables rejects,
         QueryLabels labels,
         SqlContext context,
-        Optional<String> name) {
+        Optional<String> name,
+        boolean rerunsIfChanged,
+        Optional<Observer> observer) {
     /** Leaves room for the steps. */
     public static final int LONGEST_NAME = 80;
 
+    /** Follows the named graphs of one attempt of a job. */
+    public interface Observer {
+        /** Is called before a graph is submitted. */
+        default void starting(String graph) {}
+
+        /**
+         * @param recorded gives the plan that is stored under the runner's name
+         * @param fresh plans the same query over the present contents of the sources
+         */
+        default Query planning(Runner runner, Supplier<Query> recorded, Supplier<Query> fresh) {
+            return recorded.get();
+        }
+
+        /** Returns the names of the job's earlier attempts. */
+        default List<String> formerNames() {
+            return List.of();
+        }
+    }
+
     public Runner named(Optional<String> other) {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, context, other);
+        return with(other, rerunsIfChanged, Optional.empty());
+    }
+
+    public Runner rerunningIfChanged() {
+        return with(name, true, observer);
+    }
+
+    public Runner observedBy(Observer other) {
+        return with(name, rerunsIfChanged, Optional.of(other));
+    }
+
+    private Runner with(Optional<String> graph, boolean reruns, Optional<Observer> other) {
+        return new Runner(
+                session, partitionBytes, resultBytes, notices, rejects, labels, context, graph, reruns, other);
     }
 
     public Runner sized(long partition, long result) {
-        return new Runner(session, partition, result, notices, rejects, labels, context, name);
+        return new Runner(
+                session, partition, result, notices, rejects, labels, context, name, rerunsIfChanged, observer);
     }
 
     public Runner telling(Notices other) {
-        return new Runner(session, partitionBytes, resultBytes, other, rejects, labels, context, name);
+        return new Runner(
+                session, partitionBytes, resultBytes, other, rejects, labels, context, name, rerunsIfChanged, observer);
     }
 
     public Runner in(SqlContext other) {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, other, name);
+        return new Runner(
+                session, partitionBytes, resultBytes, notices, rejects, labels, other, name, rerunsIfChanged, observer);
     }
 
     /** For a statement, whose graphs are labelled apart from those of others. */
     public Runner forStatement() {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), context, name);
+        return new Runner(
+                session,
+                partitionBytes,
+                resultBytes,
+                notices,
+                rejects,
+                new QueryLabels(),
+                context,
+                name,
+                rerunsIfChanged,
+                observer);
     }
 
     /** For a further graph of the same action. */
     public Runner step(String step) {
-        return named(name.map(first -> first + "." + step));
+        return with(name.map(first -> first + "." + step), rerunsIfChanged, observer);
     }
 
     /** For questions that are no action. */
@@ -63,16 +111,29 @@ public record Runner(
     }
 
     private Query plan(Relation relation, boolean adapts) {
-        Query query = reported(
+        Supplier<Query> recorded = () -> planSilently(relation, adapts);
+        Query query = observer.isEmpty()
+                ? recorded.get()
+                : observer.get().planning(this, recorded, () -> unnamed().planSilently(relation, adapts));
+        notices.planned(query);
+        return query;
+    }
+
+    private Query planSilently(Relation relation, boolean adapts) {
+        return reported(
                 labels.planning(relation),
                 () -> Query.plan(
                         session,
                         context.applyTo(relation),
                         partitionBytes,
-                        step("plan").name(),
+                        step("plan").starting(),
                         adapts));
-        notices.planned(query);
-        return query;
+    }
+
+    /** Returns the name for a graph that is about to be submitted. */
+    Optional<String> starting() {
+        name.ifPresent(graph -> observer.ifPresent(each -> each.starting(graph)));
+        return name;
     }
 
     /** Plans an action that reads rows, and reports those that it will skip. */
@@ -83,9 +144,7 @@ public record Runner(
     }
 
     public List<SkippedRows> skippedBy(Query query) {
-        return reported(
-                labels.step("check"),
-                () -> rejects.count(session, query, step("rejects").name()));
+        return reported(labels.step("check"), () -> rejects.count(this, query));
     }
 
     public <T> T compute(Task<T> task) {
@@ -93,7 +152,12 @@ public record Runner(
     }
 
     public <T> T compute(QueryLabel label, Task<T> task) {
-        return reported(label, () -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
+        return reported(label, () -> await(task));
+    }
+
+    <T> T await(Task<T> task) {
+        Optional<String> graph = starting();
+        return graph.isPresent() ? session.compute(graph.get(), task) : session.compute(task);
     }
 
     private static <T> T reported(QueryLabel label, Supplier<T> work) {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /** A listed source, and the inputs by which the stages of a query read it. */
 public record SourceUse(TableSource.Listing listing, List<Input> inputs, List<Binding> bindings) {
-    boolean mayLeaveOutFiles() {
+    public boolean mayLeaveOutFiles() {
         return !inputs.isEmpty()
                 && inputs.stream().noneMatch(input -> input.pathConditions().isEmpty());
     }

@@ -1,0 +1,141 @@
+package io.akkord.table.internal.job;
+
+import io.akkord.api.StableHash;
+import io.akkord.api.Task;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.query.Query;
+import io.akkord.table.query.Runner;
+import io.akkord.table.query.SourceUse;
+import io.akkord.table.source.TableSource;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether the sources of a recorded plan have changed, by planning the same query again. The version of a source is a
+ * hash of the files that the query reads, or of the version of a Delta Lake or Iceberg table.
+ */
+final class Inputs {
+    /** The version of a source that has nothing but the job's own output. */
+    private static final String OWN = "own";
+
+    private final Runner runner;
+    private final Predicate<String> isOwn;
+    private final Supplier<Query> fresh;
+    private @Nullable Query plan;
+
+    Inputs(Runner runner, Predicate<String> isOwn, Supplier<Query> fresh) {
+        this.isOwn = isOwn;
+        this.runner = runner;
+        this.fresh = fresh;
+    }
+
+    /** Notes the versions at the time of the plan, because a small note outlives the pruning of the plan. */
+    void setPlan(Query plan) {
+        this.plan = plan;
+        if (!plan.sources().isEmpty() && graphs().state(note()) == NamedGraphs.State.ABSENT) {
+            graphs().note(note(), String.join(" ", versions(plan)));
+        }
+    }
+
+    private NamedGraphs graphs() {
+        return new NamedGraphs(runner.session());
+    }
+
+    private String note() {
+        return runner.step("inputs").name().orElseThrow();
+    }
+
+    /** Returns the labels of the sources that have changed. Fails if the query cannot be planned any more. */
+    List<String> changed() {
+        List<String> before =
+                plan == null ? List.of(graphs().note(note()).orElse(OWN).split(" ")) : versions(plan);
+        if (before.stream().allMatch(OWN::equals)) {
+            return List.of();
+        }
+        Query now = fresh.get();
+        List<String> after = versions(now);
+        return IntStream.range(0, after.size())
+                .filter(i -> i >= before.size() || !after.get(i).equals(before.get(i)))
+                .mapToObj(i -> now.sources().get(i).listing().facts().label())
+                .toList();
+    }
+
+    /** Returns the labels of the sources that have no version. */
+    List<String> databases() {
+        return plan == null ? List.of() : plan.databases();
+    }
+
+    private List<String> versions(Query query) {
+        return IntStream.range(0, query.sources().size())
+                .mapToObj(i -> describe(query.scanned().get(i), query.sources().get(i)))
+                .map(parts -> parts.isEmpty() ? OWN : Long.toHexString(StableHash.of(parts)))
+                .toList();
+    }
+
+    private List<String> describe(TableSource source, SourceUse use) {
+        if (source instanceof LakeSource lake) {
+            return isOwn.test(lake.location())
+                    ? List.of()
+                    : List.of(use.listing().facts().label());
+        }
+        List<Object> values = new ArrayList<>();
+        collect(wanted(use).partitions(), values);
+        List<StoredFile> files = values.stream()
+                .filter(StoredFile.class::isInstance)
+                .map(StoredFile.class::cast)
+                .distinct()
+                .toList();
+        if (files.isEmpty()) {
+            return List.of(values.stream().map(String::valueOf).collect(Collectors.joining("\n")));
+        }
+        return files.stream()
+                .filter(file -> !isOwn.test(file.url()))
+                .map(file -> file.url() + " " + file.size() + " " + file.version())
+                .sorted()
+                .toList();
+    }
+
+    private TableSource.Listing wanted(SourceUse use) {
+        return use.mayLeaveOutFiles()
+                ? runner.unnamed().compute(runner.labels().step("check"), Task.call(SourceUse::wantedFiles, use))
+                : use.listing();
+    }
+
+    /** Partitions are records, also those of a user's own source, so their files can be found without knowing their types. */
+    private static void collect(@Nullable Object value, List<Object> values) {
+        if (value instanceof Record record && !(value instanceof StoredFile)) {
+            Stream.of(record.getClass().getRecordComponents()).forEach(each -> collect(valueOf(each, record), values));
+        } else if (value instanceof Collection<?> elements) {
+            elements.forEach(element -> collect(element, values));
+        } else if (value instanceof Map<?, ?> map) {
+            map.forEach((key, entry) -> collect(Arrays.asList(key, entry), values));
+        } else if (value instanceof Optional<?> optional) {
+            collect(optional.orElse(null), values);
+        } else {
+            values.add(value instanceof StoredFile ? value : Arrays.deepToString(new Object[] {value}));
+        }
+    }
+
+    private static @Nullable Object valueOf(RecordComponent component, Record record) {
+        try {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return accessor.invoke(record);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the component " + component + " cannot be read", e);
+        }
+    }
+}
