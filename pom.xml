@@ -1135,6 +1135,7 @@
                 <exclude>io/akkord/learn/search/Round.java</exclude>
                 <exclude>io/akkord/learn/search/SearchState.java</exclude>
                 <exclude>io/akkord/learn/tree/LightGbmFile.java</exclude>
+                <exclude>io/akkord/storage/CommitState.java</exclude>
                 <exclude>io/akkord/storage/Listing.java</exclude>
                 <exclude>io/akkord/storage/TableFormats.java</exclude>
               </sourceFileExcludes>

@@ -19,6 +19,9 @@ interface Committer {
 
     FolderVersion version() throws IOException;
 
+    /** Returns the IDs of the commits that the target remembers, newest first. */
+    List<String> commits() throws IOException;
+
     /** Fails if there is content that must not be overwritten. */
     void requireFree() throws IOException;
 
@@ -39,7 +42,7 @@ interface Committer {
                 target.toString(),
                 null,
                 "was changed by another writer after this write began, and keeps that writer's data; run the job"
-                        + " again, under a new name if it has one");
+                        + " again");
     }
 
     static IOException lost(Location target, Part part) {

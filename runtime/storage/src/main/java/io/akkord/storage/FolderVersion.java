@@ -42,6 +42,11 @@ record FolderVersion(int bits) {
         return bitsOf(writeId) >= 0 && !isBaseOf(writeId);
     }
 
+    /** Whether two writes began at the same version, so that at most one of them has committed. */
+    static boolean haveSameBase(String writeId, String otherId) {
+        return bitsOf(writeId) == bitsOf(otherId);
+    }
+
     private static int bitsOf(String writeId) {
         return HexFormat.fromHexDigits(writeId, 0, 8);
     }

@@ -150,6 +150,11 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
         }
     }
 
+    @Override
+    public List<String> commits() throws IOException {
+        return Manifest.read(store, target).stream().flatMap(Manifest::commits).toList();
+    }
+
     private boolean isCommitted(Optional<Manifest> current) {
         return current.stream().flatMap(Manifest::commits).anyMatch(output.id()::equals);
     }

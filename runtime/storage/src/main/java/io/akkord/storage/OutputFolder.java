@@ -135,7 +135,7 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         return committer;
     }
 
-    private Committer committer() throws IOException {
+    Committer committer() throws IOException {
         Storage storage = Storage.guarded();
         Location target = LocalStore.real(storage.locate(url));
         return committer(storage.store(target), target);

@@ -225,8 +225,8 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         return commits().contains(output.id());
     }
 
-    /** Returns the IDs of the commits that the target remembers, newest first. */
-    private List<String> commits() throws IOException {
+    @Override
+    public List<String> commits() throws IOException {
         List<String> ids = new ArrayList<>();
         if (store.stat(target).filter(Entry::isFolder).isEmpty()) {
             return ids;

@@ -7,10 +7,12 @@ import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.job.Job;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
@@ -18,6 +20,7 @@ import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.table.value.Extent;
 import io.akkord.table.value.Names;
 import io.akkord.table.write.FilePiece;
+import io.akkord.table.internal.job.FolderDestination;
 import io.akkord.table.write.OutputFile;
 import io.akkord.table.write.PartSink;
 import io.akkord.table.write.SingleFile;
@@ -134,7 +137,7 @@ public final class TableWriter {
      * @see #file
      */
     public List<StoredFile> parquet(String folder) {
-        return table.runner.compute(task(OutputFormat.PARQUET, folder));
+        return directory(OutputFormat.PARQUET, folder);
     }
 
     /**
@@ -148,7 +151,7 @@ public final class TableWriter {
      * @see #escapeFormulas()
      */
     public List<StoredFile> csv(String folder) {
-        return table.runner.compute(task(OutputFormat.CSV, folder));
+        return directory(OutputFormat.CSV, folder);
     }
 
     /**
@@ -161,7 +164,7 @@ public final class TableWriter {
      * @throws TableException if the query fails, or the directory is not empty and {@link #overwrite} was not called
      */
     public List<StoredFile> json(String folder) {
-        return table.runner.compute(task(OutputFormat.JSON, folder));
+        return directory(OutputFormat.JSON, folder);
     }
 
     /**
@@ -169,10 +172,24 @@ public final class TableWriter {
      * destination is checked. See {@link TableTasks}.
      */
     public Task<List<StoredFile>> task(OutputFormat format, String folder) {
-        // The write begins before the inputs are listed, so that its commit detects every change that they lack.
-        OutputFolder output = table.runner
-                .step("folder")
-                .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, options.overwritesFiles()));
+        FolderDestination destination = new FolderDestination(folder, options.overwritesFiles());
+        return Job.prepare(
+                table.runner, destination::owns, attempt -> in(attempt).task(format, Job.begin(attempt, destination)));
+    }
+
+    private List<StoredFile> directory(OutputFormat format, String folder) {
+        return Job.write(
+                table.runner,
+                new FolderDestination(folder, options.overwritesFiles()),
+                (attempt, output) -> attempt.compute(in(attempt).task(format, output)));
+    }
+
+    private TableWriter in(Runner attempt) {
+        return new TableWriter(table.in(attempt), options);
+    }
+
+    /** The write has begun before the inputs are listed, so that its commit detects every change that they lack. */
+    private Task<List<StoredFile>> task(OutputFormat format, OutputFolder output) {
         Query query = plan(format);
         List<String> names = Names.of(query.columns());
         List<String> keys = options.partitionColumns();
@@ -206,15 +223,18 @@ public final class TableWriter {
         boolean isArray =
                 Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
         SingleFile file = new SingleFile(url, options.overwritesFiles());
-        Recorded.value("the place of the file " + url, file::requireWritable);
-        if (Recorded.mayChangeCalls()) {
+        boolean isNamed = table.runner.name().isPresent();
+        // A named job may find the file that it has written before.
+        Recorded.value("the place of the file " + url, (isNamed ? new SingleFile(url, true) : file)::requireWritable);
+        if (isNamed || Recorded.mayChangeCalls()) {
             // A replay repeats the calls that compute the rows, but not the writing.
-            return file.reporting(() ->
-                    write(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded, file::writeOnce));
+            Computed rows = Job.prepare(table.runner, Storage.absolute(url)::equals, attempt -> in(attempt)
+                    .compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded));
+            return file.reporting(() -> rows.writeTo(file::writeOnce));
         }
         AtomicLong rows = new AtomicLong();
-        file.write(out -> rows.set(
-                write(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch, content -> content.writeTo(out))));
+        file.write(out -> rows.set(compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch)
+                .writeTo(content -> content.writeTo(out))));
         return rows.get();
     }
 
@@ -229,25 +249,29 @@ public final class TableWriter {
      * @throws TableException if the query fails, or {@link #partitionBy} was called
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
-        return write(
-                format,
-                false,
-                CsvOutput.Target.STREAM,
-                Recorded.mayChangeCalls() ? KeptPartitions::fetchRecorded : KeptPartitions::fetch,
-                content -> content.writeTo(out));
+        return Job.read(table.runner, attempt -> in(attempt)
+                        .compute(
+                                format,
+                                false,
+                                CsvOutput.Target.STREAM,
+                                Recorded.mayChangeCalls() ? KeptPartitions::fetchRecorded : KeptPartitions::fetch))
+                .writeTo(content -> content.writeTo(out));
     }
 
     private interface Destination {
         void take(Storage.Content content) throws IOException;
     }
 
-    private long write(
+    /** The contents of one file, which can be written once. */
+    private interface Computed {
+        long writeTo(Destination destination) throws IOException;
+    }
+
+    private Computed compute(
             OutputFormat format,
             boolean isJsonArray,
             CsvOutput.Target target,
-            BiFunction<KeptPartitions<FilePiece>, Integer, FilePiece> fetch,
-            Destination destination)
-            throws IOException {
+            BiFunction<KeptPartitions<FilePiece>, Integer, FilePiece> fetch) {
         if (!options.partitionColumns().isEmpty()) {
             throw new TableException("one file cannot be partitioned by " + options.partitionColumns()
                     + "; write a directory, for example with parquet(folder)");
@@ -263,23 +287,27 @@ public final class TableWriter {
         if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
                     isOnePiece ? pieces.get(0) : query.run(new Outputs.OneParquet(query.columns())));
-            destination.take(out -> file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn));
-            return whole.rows();
+            return destination -> {
+                destination.take(out -> file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn));
+                return whole.rows();
+            };
         }
         KeptPartitions<FilePiece> stored =
                 KeptPartitions.temporary(table.runner, query, new Outputs.KeptText(new FilePiece.Writer(format)));
-        try {
-            destination.take(out -> file.write(
-                    IntStream.range(0, stored.extents().size())
-                            .<CsvOutput.Bytes>mapToObj(
-                                    i -> () -> fetch.apply(stored, i).bytes().open())
-                            .toList(),
-                    out,
-                    table.runner.notices()::warn));
-            return stored.extents().stream().mapToLong(Extent::rows).sum();
-        } finally {
-            stored.release();
-        }
+        return destination -> {
+            try {
+                destination.take(out -> file.write(
+                        IntStream.range(0, stored.extents().size())
+                                .<CsvOutput.Bytes>mapToObj(i ->
+                                        () -> fetch.apply(stored, i).bytes().open())
+                                .toList(),
+                        out,
+                        table.runner.notices()::warn));
+                return stored.extents().stream().mapToLong(Extent::rows).sum();
+            } finally {
+                stored.release();
+            }
+        };
     }
 
     private Query plan(OutputFormat format) {
