@@ -12,7 +12,7 @@
 
   <artifactId>akkord-table-delta</artifactId>
   <name>Akkord: Delta Lake tables</name>
-  <description>Lets tables read Delta Lake.</description>
+  <description>Lets tables read and write Delta Lake.</description>
 
   <dependencies>
     <dependency>

@@ -1,5 +1,6 @@
 package io.akkord.storage;
 
+import java.time.Instant;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Guard;
@@ -167,7 +168,10 @@ public final class Storage {
         List<StoredFile> files = new ArrayList<>();
         for (Entry child : folders.children(folder)) {
             if (!child.isFolder()) {
-                files.add(StoredFile.of(child));
+                // The hidden draft of a concurrent writer may vanish between the listing and the look at its size.
+                if (child.size() >= 0 || !child.location().name().matches("\\..*\\.tmp")) {
+                    files.add(StoredFile.of(child));
+                }
             } else if (depth > 1) {
                 files.addAll(files(folders, guard.check(child.location()), depth - 1));
             }
@@ -238,6 +242,14 @@ public final class Storage {
      */
     public Optional<String> contentType(StoredFile file) throws IOException {
         return Optional.of(store(locate(file)).contentType(file.entry())).filter(type -> !type.isEmpty());
+    }
+
+    /**
+     * Returns when a file was last written, by the clock of its store. In a bucket this takes a request. The result is
+     * empty for a web server, and may be empty if the file no longer exists.
+     */
+    public Optional<Instant> lastModified(StoredFile file) throws IOException {
+        return store(locate(file)).lastModified(file.entry());
     }
 
     /**

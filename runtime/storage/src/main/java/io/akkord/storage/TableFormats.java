@@ -120,8 +120,9 @@ public final class TableFormats {
 
         String cannotBeWritten() {
             return described()
-                    + ". Akkord cannot write that format yet, and plain files would damage the table. Write to"
-                    + " another directory, or delete the table first if it is no longer needed";
+                    + ". Plain files would damage the table"
+                    + (format == Format.DELTA ? ", which write().delta(url) can change" : ", and Akkord cannot write that format")
+                    + ". Write to another directory, or delete the table first if it is no longer needed";
         }
 
         private String described() {

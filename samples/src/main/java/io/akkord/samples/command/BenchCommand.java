@@ -1,5 +1,6 @@
 package io.akkord.samples.command;
 
+import io.akkord.samples.bench.table.DeltaBenchCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.FirstResultCommand;
@@ -48,6 +49,7 @@ final class BenchCommand implements Runnable {
         return CommandGroup.of(new BenchCommand())
                 .add("merge", () -> new MergeCommand(terminal))
                 .add("array", () -> new ArrayBenchCommand(terminal))
+                .add("delta", () -> new DeltaBenchCommand(terminal))
                 .add("tables", () -> new TableBenchCommand(terminal))
                 .add("bag", () -> new BagBenchCommand(terminal))
                 .add("exchange", () -> new ExchangeBenchCommand(terminal))

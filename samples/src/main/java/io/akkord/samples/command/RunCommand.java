@@ -1,5 +1,6 @@
 package io.akkord.samples.command;
 
+import io.akkord.samples.daily.DailyCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.arrays.MatmulCommand;
@@ -60,6 +61,7 @@ final class RunCommand implements Runnable {
                 .add("orders", () -> new OrdersCommand(terminal))
                 .add("replicas", () -> new ReplicasCommand(terminal))
                 .add("clicks", () -> new ClicksCommand(terminal))
+                .add("daily", () -> new DailyCommand(terminal))
                 .add("nexmark", () -> new NexmarkCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
                 .add("failover", () -> new FailoverCommand(terminal))

@@ -66,8 +66,8 @@ class JdbcStatement extends JdbcObject<Statement> {
     }
 
     private @Nullable JdbcResultSet resultOf(StatementResult answer) throws SQLException {
-        if (answer instanceof StatementResult.ToWrite) {
-            throw new SQLException("the connection is read-only; write files with akkord sql", "25006");
+        if (answer instanceof StatementResult.ToWrite || answer instanceof StatementResult.ToCommit) {
+            throw new SQLException("the connection is read-only; write files and tables with akkord sql", "25006");
         }
         JdbcValues values = new JdbcValues(connection.withSql(SqlSession::timeZone));
         if (answer instanceof StatementResult.OfRows query) {

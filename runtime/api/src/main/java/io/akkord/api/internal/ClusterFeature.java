@@ -56,6 +56,7 @@ public enum ClusterFeature {
     DATABASE_STORE(4, "results and code in the database"),
     LOST_COMMITS(4, "resuming after lost commits"),
     OUTBOX(4, "starts and signals in a transaction"),
+    DELTA_WRITES(4, "writing Delta Lake tables"),
     TYPE_CODECS(4, "codecs, serializers and the values of libraries"),
     ;
 

@@ -1,5 +1,12 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.lakewrite.DeltaWrites;
+import io.akkord.table.format.DeltaCommit;
+import java.util.Map;
+import io.akkord.table.query.Relation;
+import io.akkord.table.query.Runner;
+import org.jspecify.annotations.Nullable;
+import io.akkord.table.write.WriteOptions.Condition;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Compression;
@@ -68,12 +75,12 @@ public final class TableWriter {
      * partition's subdirectory, such as {@code sales/city=Ulm}.
      */
     public TableWriter overwrite() {
-        return in(Mode.OVERWRITE, List.of(), "");
+        return in(Mode.OVERWRITE, List.of(), Condition.ALWAYS);
     }
 
     /** Returns a writer that adds the rows to a Delta Lake table or a database table, which it creates if it is missing. */
     public TableWriter append() {
-        return in(Mode.APPEND, List.of(), "");
+        return in(Mode.APPEND, List.of(), Condition.ALWAYS);
     }
 
     /**
@@ -90,10 +97,42 @@ public final class TableWriter {
                 Mode.MERGE,
                 Names.requireDistinct(
                         Stream.concat(Stream.of(key), Stream.of(more)).toList()),
-                "");
+                Condition.ALWAYS);
     }
 
-    private TableWriter in(Mode mode, List<String> keys, String condition) {
+    /**
+     * Returns a writer that replaces those rows of a Delta Lake table for which an SQL condition is true, such as
+     * {@code day = {0}}. The write fails if a new row does not meet the condition. The table is created if it is missing.
+     *
+     * @param arguments the values for {@code {0}}, {@code {1}} and so on
+     */
+    public TableWriter replaceWhere(String condition, @Nullable Object... arguments) {
+        return in(Mode.REPLACE_WHERE, List.of(), condition(table.runner, condition, arguments));
+    }
+
+    /**
+     * Returns a writer that adds the columns and struct fields that a Delta Lake table lacks. They are NULL in its older
+     * rows. Without this option, such a column is an error.
+     */
+    public TableWriter mergeSchema() {
+        return new TableWriter(table, options.addingColumns());
+    }
+
+    /**
+     * Returns a writer that replaces the rows, the columns and the partitioning of a Delta Lake table. Its earlier
+     * versions stay readable. By contrast, {@link #overwrite} keeps the table's columns and partitioning.
+     */
+    public TableWriter overwriteSchema() {
+        return in(Mode.OVERWRITE_SCHEMA, List.of(), Condition.ALWAYS);
+    }
+
+    static Condition condition(Runner runner, String sql, @Nullable Object[] arguments) {
+        Relation.Select bound = runner.context()
+                .withMacros(Exprs.expr(sql, arguments).sql().over(Map.of(), ColumnUse.ANY));
+        return new Condition(bound.sql(), bound.bindings());
+    }
+
+    private TableWriter in(Mode mode, List<String> keys, Condition condition) {
         return new TableWriter(table, options.with(mode, keys, condition));
     }
 
@@ -165,6 +204,24 @@ public final class TableWriter {
      */
     public List<StoredFile> json(String folder) {
         return directory(OutputFormat.JSON, folder);
+    }
+
+    /**
+     * Runs the query and commits its rows to a Delta Lake table, exactly once even if processes crash. Unless a mode such
+     * as {@link #append} was chosen, the table must not exist yet. This program and the workers need the artifact
+     * {@code io.akkord:akkord-table-delta}.
+     *
+     * <p>Columns are matched by name, and values are cast to the table's types. A value that the cast would change is an
+     * error. If another writer commits a conflicting change meanwhile, this write starts again.
+     *
+     * @param url the path or URL of the table's directory, which {@code akkord.files.allow} must permit on the workers
+     * @throws TableException if the query fails, the rows do not fit the table, or the table has a feature that Akkord
+     *     cannot write
+     * @see DeltaTable
+     */
+    public DeltaCommit delta(String url) {
+        return DeltaWrites.load().write(table.runner, url, table.relation, options, (rows, keys) -> keys.isEmpty() ? rows : new Table(table.runner.unnamed(), rows)
+                .orderBy(keys.stream().map(key -> Exprs.col(key).asc()).toArray(SortOrder[]::new)).relation);
     }
 
     /**

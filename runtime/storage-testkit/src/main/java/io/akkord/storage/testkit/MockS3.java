@@ -65,6 +65,7 @@ public final class MockS3 implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
     private volatile Duration delay = Duration.ZERO;
+    private volatile boolean ignoresConditions;
     private volatile Function<Request, Optional<Answer>> refusal = request -> Optional.empty();
 
     public MockS3() throws IOException {
@@ -102,6 +103,11 @@ public final class MockS3 implements AutoCloseable {
                         || (request.method().matches("GET|HEAD") && !objects.containsKey(request.key())),
                 403,
                 "AccessDenied");
+    }
+
+    /** Imitates a server that does not know {@code If-None-Match}, and so replaces an object that was to be created. */
+    public void ignoreConditions() {
+        ignoresConditions = true;
     }
 
     public List<Request> requests() {
@@ -168,7 +174,7 @@ public final class MockS3 implements AutoCloseable {
             case "LIST" -> list(request, query);
             case "GET", "HEAD" -> read(request, exchange);
             case "PUT" -> write(
-                    request.key(), body, header(exchange, "If-None-Match").isEmpty(), header(exchange, "If-Match"));
+                    request.key(), body, ignoresConditions || header(exchange, "If-None-Match").isEmpty(), header(exchange, "If-Match"));
             case "DELETE" -> {
                 objects.remove(request.key());
                 yield new Answer(204, new byte[0]);

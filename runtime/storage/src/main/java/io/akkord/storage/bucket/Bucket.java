@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import java.time.Instant;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
@@ -108,6 +109,10 @@ final class Bucket {
         } catch (AccessDeniedException e) {
             // That is an answer.
         }
+    }
+
+    Optional<Instant> lastModified(Location file) throws IOException {
+        return find(file, key(file), service.rights().read()).map(found -> found.lastModified);
     }
 
     boolean hasFolder(Location folder) throws IOException {

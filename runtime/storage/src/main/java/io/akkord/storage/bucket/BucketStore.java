@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import java.time.Instant;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
@@ -130,6 +131,11 @@ public final class BucketStore implements FlatStore {
     @Override
     public InputStream open(Entry file, long offset, long length) {
         return new Blocks(file, offset, offset + length);
+    }
+
+    @Override
+    public Optional<Instant> lastModified(Entry file) throws IOException {
+        return retries.read("looking up", file.location(), () -> bucket.lastModified(file.location()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.storage.hdfs;
 
+import java.time.Instant;
 import io.akkord.storage.store.AccessPoints;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
@@ -26,6 +27,12 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<Instant> lastModified(Entry file) {
+        String version = file.version();
+        return Optional.of(Instant.ofEpochMilli(Long.parseLong(version.substring(version.indexOf('@') + 1))));
     }
 
     @Override

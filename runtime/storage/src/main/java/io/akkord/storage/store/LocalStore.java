@@ -1,5 +1,6 @@
 package io.akkord.storage.store;
 
+import java.time.Instant;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.os.FileNames;
 import io.akkord.api.internal.os.OpenFiles;
@@ -60,6 +61,11 @@ public final class LocalStore implements RenamingStore {
                                 location,
                                 found.isOther() ? -1 : found.size(),
                                 found.lastModifiedTime().toString()));
+    }
+
+    @Override
+    public Optional<Instant> lastModified(Entry file) {
+        return Optional.of(Instant.parse(file.version()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.storage.store;
 
+import java.time.Instant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,6 +42,11 @@ public interface Store {
         if (!stat(file.location()).equals(Optional.of(file))) {
             throw file.changed();
         }
+    }
+
+    /** When a file was last written, by the store's clock. It is empty if the file is gone or the store does not tell. */
+    default Optional<Instant> lastModified(Entry file) throws IOException {
+        return Optional.empty();
     }
 
     /** The media type that the server declares for a file, with its parameters; empty if it declares none. */

@@ -32,8 +32,12 @@ public record Place(Session session, Runnable end) implements AutoCloseable {
 
     /** A coordinator and workers of one slot each, in processes that compile fully. */
     public static Place onProcesses(Path directory, int workers) {
+        return onProcesses(directory, workers, JvmFlags.FULL);
+    }
+
+    public static Place onProcesses(Path directory, int workers, JvmFlags flags) {
         ProcessCluster cluster = ProcessCluster.start(Plan.of(directory, workers)
-                .withFlags(JvmFlags.FULL)
+                .withFlags(flags)
                 .withAllow(ALLOWED, ALLOWED_ARRAYS)
                 .withSetting(ALL_FILES));
         return new Place(cluster.connect(), cluster::close);

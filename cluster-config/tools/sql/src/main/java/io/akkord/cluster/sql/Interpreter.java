@@ -57,6 +57,8 @@ final class Interpreter implements AutoCloseable {
             writer.print(plan.text());
         } else if (result instanceof StatementResult.ToWrite copy) {
             writer.write(copy.writer(), copy.file());
+        } else if (result instanceof StatementResult.ToCommit commit) {
+            writer.remark(commit.change().get());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.table.write;
 
+import io.akkord.table.engine.Binding;
+import java.util.EnumSet;
 import io.akkord.table.schema.TableException;
 import java.util.List;
 
@@ -7,23 +9,24 @@ import java.util.List;
  * What the methods of a table's writer have chosen.
  *
  * @param keys the columns that identify a row in a merge
- * @param condition the SQL condition of the rows to replace, or an empty text
+ * @param condition which rows are replaced
  * @param addsColumns whether columns that the destination lacks are added to it
  */
 public record WriteOptions(
         Mode mode,
         List<String> keys,
-        String condition,
+        Condition condition,
         List<String> partitionColumns,
         boolean addsColumns,
         boolean escapesFormulas) {
-    public static final WriteOptions DEFAULT = new WriteOptions(Mode.CREATE, List.of(), "", List.of(), false, false);
+    public static final WriteOptions DEFAULT = new WriteOptions(Mode.CREATE, List.of(), Condition.ALWAYS, List.of(), false, false);
 
     /** What happens to the rows that the destination already has. */
     public enum Mode {
         CREATE("write()"),
         APPEND("append()"),
         OVERWRITE("overwrite()"),
+        OVERWRITE_SCHEMA("overwriteSchema()"),
         REPLACE_WHERE("replaceWhere(condition)"),
         MERGE("merge(keys)");
 
@@ -39,7 +42,15 @@ public record WriteOptions(
         }
     }
 
-    public WriteOptions with(Mode chosen, List<String> mergeKeys, String replaced) {
+    /** An SQL condition, with the values and functions that it names. */
+    public record Condition(String sql, List<Binding> bindings) {
+        public static final Condition ALWAYS = new Condition("true", List.of());
+    }
+
+    public WriteOptions with(Mode chosen, List<String> mergeKeys, Condition replaced) {
+        if (EnumSet.of(mode, chosen).equals(EnumSet.of(Mode.OVERWRITE, Mode.OVERWRITE_SCHEMA))) {
+            return new WriteOptions(Mode.OVERWRITE_SCHEMA, keys, condition, partitionColumns, addsColumns, escapesFormulas);
+        }
         if (mode != Mode.CREATE && mode != chosen) {
             throw new TableException(chosen.method + " cannot be combined with " + mode.method + "; call one of them");
         }

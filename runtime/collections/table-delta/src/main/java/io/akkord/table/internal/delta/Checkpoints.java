@@ -43,7 +43,7 @@ record Checkpoints(DeltaLog log, Workspace workspace) implements ParquetHandler 
                             MappedParquet.read(workspace, log.find(path), fields),
                             Sql.list(fields.size(), i -> "c" + i + " IS NOT NULL"),
                             Sql.text(json)));
-            return new LogActions(new DeltaLog(Storage.unguarded(), json.toString()))
+            return new LogActions(new DeltaLog(Storage.unguarded(), json.toString()), log.spellings())
                     .readJsonFiles(
                             Utils.singletonCloseableIterator(FileStatus.of(DeltaLog.ROOT, Files.size(json), 0)),
                             schema,

@@ -43,19 +43,15 @@ public final class DeltaFormat implements LakeFormat {
         long version = choice.time().isPresent()
                 ? log.versionAt(choice.time().get())
                 : log.version(choice.version().map(Long::valueOf));
-        KernelEngine engine = new KernelEngine(log, Optional.of(workspace));
-        try {
-            Snapshot snapshot =
-                    TableManager.loadSnapshot(DeltaLog.ROOT).atVersion(version).build(engine);
-            for (String feature : new TreeSet<>(snapshot.getProtocol().getReaderFeatures())) {
-                if (!FEATURES.contains(feature.replaceFirst("-preview$", ""))) {
-                    throw new TableException("The Delta table " + source.location() + " uses the feature " + feature
-                            + ", which is not supported");
-                }
+        return new TableAtVersion(log, version, workspace).forReading();
+    }
+
+    static void requireReadable(Snapshot snapshot, String location) {
+        for (String feature : new TreeSet<>(snapshot.getProtocol().getReaderFeatures())) {
+            if (!FEATURES.contains(feature.replaceFirst("-preview$", ""))) {
+                throw new TableException(
+                        "The Delta table " + location + " uses the feature " + feature + ", which is not supported");
             }
-            return new DeltaSnapshot(snapshot, engine);
-        } catch (RuntimeException e) {
-            throw log.failure(e);
         }
     }
 

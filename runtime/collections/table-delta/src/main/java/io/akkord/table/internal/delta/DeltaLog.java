@@ -1,5 +1,9 @@
 package io.akkord.table.internal.delta;
 
+import io.delta.kernel.TableManager;
+import io.delta.kernel.Snapshot;
+import java.io.InputStream;
+import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -34,12 +38,14 @@ final class DeltaLog {
     private static final Pattern ABSOLUTE = Pattern.compile("/|[a-zA-Z][-+.\\w]*:/");
     private static final int HEAD_BYTES = 256 << 10;
     private static final int KEPT_HEADS = 128;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
 
     private final Storage storage;
     private final String location;
     private final NavigableMap<String, StoredFile> listed = new TreeMap<>();
     private final Map<StoredFile, byte[]> heads = new HashMap<>();
+    private final Map<String, String> spellings = new HashMap<>();
+    private boolean isListed;
 
     DeltaLog(Storage storage, String location) {
         this.storage = storage;
@@ -52,10 +58,82 @@ final class DeltaLog {
 
     /** Returns the files of the log, by the paths that the kernel has for them. */
     NavigableMap<String, StoredFile> files() throws IOException {
-        if (listed.isEmpty()) {
-            storage.files(location + "/_delta_log", 1).forEach(file -> listed.put(FOLDER + file.name(), file));
+        if (!isListed) {
+            list();
+            if (hasGap()) {
+                // A listing of a directory may miss a file that appears meanwhile, and yet see the next one.
+                long last = latest();
+                list();
+                listed.tailMap(FOLDER + prefix(last + 1)).clear();
+            }
         }
         return listed;
+    }
+
+    private void list() throws IOException {
+        storage.files(location + "/_delta_log", 1).forEach(file -> listed.put(FOLDER + file.name(), file));
+        isListed = true;
+    }
+
+    private boolean hasGap() throws IOException {
+        return latest() - earliest() + 1 > listed.values().stream().filter(DeltaLog::isCommit).count();
+    }
+
+    /** The newest version, or -1 if there is no table. */
+    long latest() throws IOException {
+        return firstCommitIn(files().descendingMap(), -1);
+    }
+
+    /** The oldest version whose commit is still in the log, or 0 if there is no table. */
+    long earliest() throws IOException {
+        return firstCommitIn(files(), 0);
+    }
+
+    private static long firstCommitIn(Map<String, StoredFile> files, long otherwise) {
+        return files.values().stream().filter(DeltaLog::isCommit).findFirst().map(DeltaLog::number).orElse(otherwise);
+    }
+
+    /** How the names of the log's files for a version begin. */
+    static String prefix(long version) {
+        return String.format(Locale.ROOT, "%020d", version);
+    }
+
+    String urlOf(String name) {
+        return location + "/_delta_log/" + name;
+    }
+
+    Storage storage() {
+        return storage;
+    }
+
+    /** Returns false if another writer has taken the version. */
+    boolean create(long version, List<? extends JsonNode> actions) throws IOException {
+        return storage.createIfAbsent(urlOf(prefix(version) + ".json"), out -> {
+            for (JsonNode action : actions) {
+                out.write(JSON.writeValueAsBytes(action));
+                out.write('\n');
+            }
+        });
+    }
+
+    /** The paths that had to be escaped for the kernel, each with its spelling in the log. */
+    Map<String, String> spellings() {
+        return spellings;
+    }
+
+    /** Other readers compare paths as texts, so every action must spell a path as the log does. */
+    String spelled(String path) {
+        return spellings.getOrDefault(path, path);
+    }
+
+    Snapshot snapshot(long version, KernelEngine engine) {
+        try {
+            Snapshot snapshot = TableManager.loadSnapshot(ROOT).atVersion(version).build(engine);
+            DeltaFormat.requireReadable(snapshot, location);
+            return snapshot;
+        } catch (RuntimeException e) {
+            throw failure(e);
+        }
     }
 
     long version(Optional<Long> wanted) throws IOException {
@@ -91,18 +169,34 @@ final class DeltaLog {
     }
 
     private Instant timeOf(StoredFile commit) throws IOException {
-        try (MappingIterator<JsonNode> actions =
-                JSON.readerFor(JsonNode.class).readValues(new SeekableFile(storage, commit, new byte[0]))) {
+        return recordedTime(new SeekableFile(storage, commit, new byte[0]))
+                .orElseThrow(() -> new TableException(
+                        commit.url() + " does not record when it was committed; choose the version by its number"));
+    }
+
+    StoredFile commitFile(long version) throws IOException {
+        return find(FOLDER + prefix(version) + ".json");
+    }
+
+    Optional<Instant> timeOf(long version) throws IOException {
+        return recordedTime(open(FOLDER + prefix(version) + ".json"));
+    }
+
+    private static Optional<Instant> recordedTime(InputStream commit) throws IOException {
+        try (MappingIterator<JsonNode> actions = actionsIn(commit)) {
             while (actions.hasNextValue()) {
                 JsonNode info = actions.nextValue().path("commitInfo");
                 JsonNode time = info.path(info.hasNonNull("inCommitTimestamp") ? "inCommitTimestamp" : "timestamp");
                 if (time.isIntegralNumber()) {
-                    return Instant.ofEpochMilli(time.asLong());
+                    return Optional.of(Instant.ofEpochMilli(time.asLong()));
                 }
             }
         }
-        throw new TableException(
-                commit.url() + " does not record when it was committed; choose the version by its number");
+        return Optional.empty();
+    }
+
+    static MappingIterator<JsonNode> actionsIn(InputStream commit) throws IOException {
+        return JSON.readerFor(JsonNode.class).readValues(commit);
     }
 
     private List<StoredFile> commits() throws IOException {

@@ -1,5 +1,7 @@
 package io.akkord.table.internal.delta;
 
+import java.util.Locale;
+import java.util.Optional;
 import io.akkord.table.source.parquet.TableField;
 import io.akkord.table.value.SqlType;
 import io.delta.kernel.types.ArrayType;
@@ -18,6 +20,23 @@ import java.util.Map;
  * @param mapping the table's mode of column mapping: none, name or id
  */
 record DeltaSchema(String mapping) {
+    static final String ID = "delta.columnMapping.id";
+    static final String PHYSICAL_NAME = "delta.columnMapping.physicalName";
+
+    /** For the types of the engine that Delta Lake lacks. A value that does not fit is an error. */
+    private static final Map<String, String> STAND_INS = Map.ofEntries(
+            Map.entry("UTINYINT", "short"),
+            Map.entry("USMALLINT", "integer"),
+            Map.entry("UINTEGER", "long"),
+            Map.entry("UBIGINT", "decimal(20,0)"),
+            Map.entry("HUGEINT", "decimal(38,0)"),
+            Map.entry("UHUGEINT", "decimal(38,0)"),
+            Map.entry("BIGNUM", "decimal(38,0)"),
+            Map.entry("TIMESTAMP_S", "timestamp_ntz"),
+            Map.entry("TIMESTAMP_MS", "timestamp_ntz"),
+            Map.entry("TIMESTAMP_NS", "timestamp_ntz"),
+            Map.entry("TIMESTAMPTZ_NS", "timestamp"));
+
     private static final Map<String, String> SCALARS = Map.ofEntries(
             Map.entry("boolean", "BOOLEAN"),
             Map.entry("byte", "TINYINT"),
@@ -36,16 +55,36 @@ record DeltaSchema(String mapping) {
                 .map(field -> of(field.getName(), field.getDataType())
                         .storedAs(
                                 mapping.equalsIgnoreCase("id")
-                                        ? Math.toIntExact(field.getMetadata().getLong("delta.columnMapping.id"))
+                                        ? Math.toIntExact(field.getMetadata().getLong(ID))
                                         : TableField.NO_ID,
                                 List.of(physicalName(field))))
                 .toList();
     }
 
     String physicalName(StructField field) {
-        return mapping.equalsIgnoreCase("none")
-                ? field.getName()
-                : field.getMetadata().getString("delta.columnMapping.physicalName");
+        return isMapped() ? field.getMetadata().getString(PHYSICAL_NAME) : field.getName();
+    }
+
+    boolean isMapped() {
+        return !mapping.equalsIgnoreCase("none");
+    }
+
+    String sqlType(DataType type) {
+        return of("", type).type();
+    }
+
+    /** Returns the name of the type that holds the values of one of the engine's scalar types. */
+    static Optional<String> scalarFor(String sqlType) {
+        if (sqlType.startsWith("DECIMAL")) {
+            return Optional.of(sqlType.toLowerCase(Locale.ROOT));
+        }
+        return RowCast.isText(sqlType)
+                ? Optional.of("string")
+                : SCALARS.entrySet().stream()
+                        .filter(scalar -> scalar.getValue().equals(sqlType))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .or(() -> Optional.ofNullable(STAND_INS.get(sqlType)));
     }
 
     private TableField of(String name, DataType type) {

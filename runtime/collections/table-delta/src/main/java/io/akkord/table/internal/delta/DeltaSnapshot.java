@@ -1,5 +1,7 @@
 package io.akkord.table.internal.delta;
 
+import io.delta.kernel.types.StructType;
+import java.util.function.Consumer;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
@@ -34,25 +36,33 @@ import java.util.function.IntFunction;
 
 /** One version of a Delta table. */
 final class DeltaSnapshot implements LakeSnapshot {
-    private final Snapshot snapshot;
-    private final KernelEngine engine;
+    /** Passes on the files one at a time, so that only those which a query needs are kept. */
+    interface Files {
+        void forEach(Consumer<LoggedFile> action) throws IOException;
+    }
+
+    private final DeltaLog log;
+    private final long version;
+    private final Files files;
     private final List<TableField> fields;
     private final List<String> physicalNames = new ArrayList<>();
     private final Map<String, Integer> positions = new HashMap<>();
     private final Set<Integer> keys = new TreeSet<>();
     private final Set<String> guesses = new TreeSet<>();
 
-    DeltaSnapshot(Snapshot snapshot, KernelEngine engine) {
-        this.snapshot = snapshot;
-        this.engine = engine;
-        DeltaSchema schema =
-                new DeltaSchema(snapshot.getTableProperties().getOrDefault("delta.columnMapping.mode", "none"));
-        this.fields = new ArrayList<>(schema.fields(snapshot.getSchema()));
-        for (StructField field : snapshot.getSchema().fields()) {
+    DeltaSnapshot(DeltaLog log, long version, TableDefinition definition, Files files) {
+        this.log = log;
+        this.version = version;
+        this.files = files;
+        DeltaSchema schema = definition.mapping();
+        StructType struct = definition.schema();
+        List<String> partitionColumns = definition.partitionColumns();
+        this.fields = new ArrayList<>(schema.fields(struct));
+        for (StructField field : struct.fields()) {
             int position = physicalNames.size();
             physicalNames.add(schema.physicalName(field));
             positions.put(field.getName(), position);
-            if (snapshot.getPartitionColumnNames().stream().anyMatch(field.getName()::equalsIgnoreCase)) {
+            if (partitionColumns.stream().anyMatch(field.getName()::equalsIgnoreCase)) {
                 keys.add(position);
                 // The value in the log counts, even if a file has such a column.
                 fields.set(position, fields.get(position).storedAs(TableField.NO_ID, List.of()));
@@ -62,7 +72,7 @@ final class DeltaSnapshot implements LakeSnapshot {
 
     @Override
     public String version() {
-        return "version " + snapshot.getVersion();
+        return "version " + version;
     }
 
     @Override
@@ -77,24 +87,14 @@ final class DeltaSnapshot implements LakeSnapshot {
 
     @Override
     public List<DataFile> files(Filter filter) throws IOException {
-        List<DataFile> files = new ArrayList<>();
-        try (CloseableIterator<FilteredColumnarBatch> batches =
-                snapshot.getScanBuilder().build().getScanFiles(engine, true)) {
-            while (batches.hasNext()) {
-                for (Row row : batches.next().getRows().toInMemoryList()) {
-                    matching(new AddFile(row.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL)), filter)
-                            .ifPresent(files::add);
-                }
-            }
-        } catch (RuntimeException e) {
-            throw engine.log().failure(e);
-        }
-        return files;
+        List<DataFile> found = new ArrayList<>();
+        files.forEach(file -> matching(file, filter).ifPresent(found::add));
+        return found;
     }
 
-    private Optional<DataFile> matching(AddFile added, Filter filter) {
+    private Optional<DataFile> matching(LoggedFile added, Filter filter) {
         Map<String, String> partition = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        partition.putAll(VectorUtils.toJavaMap(added.getPartitionValues()));
+        partition.putAll(added.partitionValues());
         // The protocol makes an empty value null, whatever the type.
         IntFunction<Optional<String>> key = position ->
                 Optional.ofNullable(partition.get(physicalNames.get(position))).filter(text -> !text.isEmpty());
@@ -104,7 +104,7 @@ final class DeltaSnapshot implements LakeSnapshot {
                 key.apply(position)
                         .map(text -> constant(fields.get(position), text))
                         .orElse("NULL")));
-        DeltaStatistics statistics = DeltaStatistics.parse(added.getStatsJson());
+        DeltaStatistics statistics = DeltaStatistics.parse(added.statistics());
         boolean mayMatch = filter.mayMatch(column -> {
             int position = Objects.requireNonNull(positions.get(column.name()));
             return keys.contains(position)
@@ -113,19 +113,19 @@ final class DeltaSnapshot implements LakeSnapshot {
         });
         return mayMatch
                 ? Optional.of(new DataFile(
-                        engine.log().dataUrl(added.getPath()),
-                        added.getSize(),
+                        log.dataUrl(added.path()),
+                        added.bytes(),
                         statistics.rows(),
                         constants,
                         deletes(added),
-                        "",
-                        added.getModificationTime()))
+                        added.id(),
+                        added.modified()))
                 : Optional.empty();
     }
 
     private String constant(TableField field, String text) {
         if (field.type().equals("TIMESTAMP WITH TIME ZONE") && !text.endsWith("Z")) {
-            guesses.add("the log of " + engine.log().location() + " gives no time zone for the partition column "
+            guesses.add("the log of " + log.location() + " gives no time zone for the partition column "
                     + ColumnNames.quoted(field.name()) + ", so it is read as UTC; else shift it in the query");
             // The engine would take the time zone of the query.
             return Sql.text(Value.parse(field.type(), text)
@@ -137,15 +137,15 @@ final class DeltaSnapshot implements LakeSnapshot {
                 : Sql.text(text);
     }
 
-    private List<Deletes> deletes(AddFile added) {
-        return added.getDeletionVector().stream()
+    private List<Deletes> deletes(LoggedFile added) {
+        return added.deletions().stream()
                 .<Deletes>map(vector -> new DeletionVector(
                         LakeSource.DELTA,
-                        engine.log().location(),
-                        vector.getStorageType() + vector.getPathOrInlineDv(),
-                        vector.getOffset().orElse(-1),
-                        vector.getSizeInBytes(),
-                        vector.getCardinality()))
+                        log.location(),
+                        vector.storageType() + vector.pathOrInlineDv(),
+                        vector.offset().orElse(-1),
+                        vector.sizeInBytes(),
+                        vector.cardinality()))
                 .toList();
     }
 }

@@ -23,7 +23,7 @@ record KernelEngine(DeltaLog log, Optional<Workspace> workspace) implements Engi
 
     @Override
     public JsonHandler getJsonHandler() {
-        return new LogActions(log);
+        return new LogActions(log, log.spellings());
     }
 
     @Override

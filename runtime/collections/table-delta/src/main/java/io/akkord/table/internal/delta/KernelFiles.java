@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Lets the kernel read through Akkord's storage, with its credentials and its list of allowed files. */
 record KernelFiles(DeltaLog log) implements FileIO {
     static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("Akkord does not write Delta tables");
+        return new UnsupportedOperationException("The kernel only reads; Akkord writes the log itself");
     }
 
     @Override

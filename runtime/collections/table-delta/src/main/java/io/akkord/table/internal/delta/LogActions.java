@@ -1,5 +1,6 @@
 package io.akkord.table.internal.delta;
 
+import java.util.Map;
 import io.delta.kernel.data.ColumnVector;
 import io.delta.kernel.data.ColumnarBatch;
 import io.delta.kernel.defaults.engine.DefaultJsonHandler;
@@ -24,8 +25,16 @@ final class LogActions extends DefaultJsonHandler {
             Pattern.compile("%(?!\\p{XDigit}{2})|[\\p{Z}\\p{Cc}\"#<>?\\[\\\\\\]^`{|}]|:(?!/)");
     private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
 
-    LogActions(DeltaLog log) {
+    private final Map<String, String> spellings;
+
+    /** @param spellings receives each path that is escaped, with its original */
+    LogActions(DeltaLog log, Map<String, String> spellings) {
         super(new KernelFiles(log));
+        this.spellings = spellings;
+    }
+
+    static String escaped(String path) {
+        return UNESCAPED.matcher(path).replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
@@ -40,7 +49,7 @@ final class LogActions extends DefaultJsonHandler {
                                 .toArray(ColumnVector[]::new)));
     }
 
-    private static ColumnVector withEscapedPaths(ColumnVector actions) {
+    private ColumnVector withEscapedPaths(ColumnVector actions) {
         if (!(actions.getDataType() instanceof StructType type) || type.indexOf("path") < 0) {
             return actions;
         }
@@ -52,9 +61,11 @@ final class LogActions extends DefaultJsonHandler {
         for (int row = 0; row < paths.length; row++) {
             isAbsent[row] = actions.isNullAt(row);
             if (!isAbsent[row]) {
-                paths[row] = UNESCAPED
-                        .matcher(members[path].getString(row))
-                        .replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+                String original = members[path].getString(row);
+                paths[row] = escaped(original);
+                if (!paths[row].equals(original)) {
+                    spellings.putIfAbsent(paths[row], original);
+                }
             }
         }
         members[path] = DefaultGenericVector.fromArray(StringType.STRING, paths);

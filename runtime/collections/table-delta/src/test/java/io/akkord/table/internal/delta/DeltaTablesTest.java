@@ -33,21 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
-class DeltaTablesTest {
-    private static final String PROTOCOL =
-            "{'protocol':{'minReaderVersion':3,'minWriterVersion':7,'readerFeatures':['%1$s'],'writerFeatures':['%1$s']}}";
-
-    @TempDir
-    Path folder;
-
-    private final Session session = new InlineSession();
-    private final Tables tables = Tables.in(session).withPartitionBytes(30_000);
-    private int commits;
-
-    @AfterEach
-    void close() {
-        session.close();
-    }
+class DeltaTablesTest extends WithDeltaTable {
 
     @Test
     void everyVersionHasTheRowsThatItsWriterReads() throws Exception {
@@ -175,53 +161,5 @@ class DeltaTablesTest {
         assertThatThrownBy(tables.delta(folder.toString())::rows)
                 .hasMessageContainingAll("0.parquet", "'t'", "rounded", "rewrite the file")
                 .hasMessageNotContaining("types =");
-    }
-
-    private List<Object> texts(Table table) {
-        return tables.sql("SELECT t::VARCHAR FROM {0} t", table).rows().stream()
-                .<Object>map(row -> row.values().get(0))
-                .toList();
-    }
-
-    /** In the actions, an apostrophe stands for a quote, and a backtick for an escaped one. */
-    private void commit(String... actions) throws IOException {
-        Files.writeString(
-                Files.createDirectories(folder.resolve("_delta_log")).resolve("%020d.json".formatted(commits++)),
-                String.join("\n", actions).replace('\'', '"').replace("`", "\\\""));
-    }
-
-    private static String metadata(String configuration, String... fields) {
-        return "{'metaData':{'id':'t','format':{'provider':'parquet','options':{}},'partitionColumns':[],'configuration':{"
-                + configuration + "},'schemaString':'{`type`:`struct`,`fields`:[" + String.join(",", fields) + "]}'}}";
-    }
-
-    private static String field(String name, String type, int id) {
-        return "{`name`:`%s`,`type`:`%s`,`nullable`:true,`metadata`:{`delta.columnMapping.id`:%d,`delta.columnMapping.physicalName`:`p%d`}}"
-                .formatted(name, type, id, id);
-    }
-
-    private String add(String name, String select, String more) throws Exception {
-        try (Workspace workspace = Workspace.open()) {
-            workspace.execute("COPY (" + select + ") TO " + Sql.text(folder.resolve(name))
-                    + " (FIELD_IDS 'auto', ROW_GROUP_SIZE 2048)");
-        }
-        return "{'add':{'path':'%s','partitionValues':{},'size':%d,'modificationTime':1,'dataChange':true%s}}"
-                .formatted(name, Files.size(folder.resolve(name)), more);
-    }
-
-    /** A file with one deletion vector, as the protocol lays it out. */
-    private static byte[] vector(long[] positions) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeInt(Integer.reverseBytes(1_681_511_377));
-        Roaring64NavigableMap.bitmapOf(positions).serializePortable(out);
-        CRC32 checksum = new CRC32();
-        checksum.update(bytes.toByteArray());
-        return ByteBuffer.allocate(bytes.size() + 9)
-                .put((byte) 1)
-                .putInt(bytes.size())
-                .put(bytes.toByteArray())
-                .putInt((int) checksum.getValue())
-                .array();
     }
 }

@@ -3,7 +3,7 @@ package io.akkord.table.internal.job;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.internal.lake.LakeTableSource;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Runner;
 import io.akkord.table.query.SourceUse;
@@ -86,7 +86,7 @@ final class Inputs {
     }
 
     private List<String> describe(TableSource source, SourceUse use) {
-        if (source instanceof LakeSource lake) {
+        if (source instanceof LakeTableSource lake) {
             return isOwn.test(lake.location())
                     ? List.of()
                     : List.of(use.listing().facts().label());

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Makes the partitions of a snapshot from its metadata alone. Tasks read the footers, and skip row groups by them. */
-record LakeListing(String location, LakeSnapshot snapshot, Workspace workspace, long partitionBytes)
+public record LakeListing(String location, LakeSnapshot snapshot, Workspace workspace, long partitionBytes)
         implements PrunableSource {
     private static final int COMPRESSION_RATIO = 2;
     private static final long ASSUMED_ROWS = 1_000_000;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** A table of Delta Lake or Iceberg. The plan of a query names the files of one version, so a resumed query keeps that version. */
 public record LakeSource(String format, String location, List<Option> options)
-        implements TableSource, PrunableSource.Deferred {
+        implements LakeTableSource, PrunableSource.Deferred {
     public static final String DELTA = "delta";
     public static final String ICEBERG = "iceberg";
 

@@ -32,7 +32,11 @@ public final class SqlSession implements AutoCloseable {
             create macro NAME(a, b) as a + b;    Defines a function. See also as table QUERY; and drop macro NAME;
             set timezone = 'Europe/Berlin';      Sets the time zone of later statements. The default is UTC.
             copy (QUERY) to 'FILE';              Writes one file, in the format that its extension indicates.
-            copy ... (escape_formulas);          Writes a CSV file that is safe to open in a spreadsheet.""";
+            copy ... (escape_formulas);          Writes a CSV file that is safe to open in a spreadsheet.
+            create table 'URL' as QUERY;         Creates a Delta Lake table, which the next statements change.
+            insert into 'URL' by name QUERY;     Appends rows. See also insert overwrite, and replace where.
+            merge into 'URL' t using ...;        Updates or inserts rows by their keys.
+            delete from 'URL' where CONDITION;   Deletes rows. See also optimize 'URL'; and vacuum 'URL';""";
 
     private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
@@ -52,7 +56,7 @@ public final class SqlSession implements AutoCloseable {
     private static final Pattern COPY = statement("copy\\b(.+)\\bto\\s*" + TEXT
             + "(\\s*(?:with\\s*)?\\(\\s*escape_formulas\\b\\s*=?\\s*(true|false)?\\s*\\))?");
     private static final Pattern OTHER = statement(
-            "(create|drop|show|copy|insert|update|delete|alter|set|reset|pragma|install|load|attach|call)\\b.*");
+            "(create|drop|show|copy|insert|merge|optimize|vacuum|update|delete|alter|set|reset|pragma|install|load|attach|call)\\b.*");
 
     /** Stands for all its rows. */
     private static final Pattern TABLE = statement(NAME + "|" + TEXT + "|read_\\w+\\s*\\(.*");
@@ -107,7 +111,9 @@ public final class SqlSession implements AutoCloseable {
      */
     public StatementResult execute(String statement, List<@Nullable Object> values) {
         Matcher parts = CREATE.matcher(SqlTokens.withoutComments(statement));
-        if (parts.matches()) {
+        if (DeltaStatement.isOne(statement)) {
+            return new StatementResult.ToCommit(() -> new DeltaStatement(statement, values, tables.withTimeZone(zone), sql -> query(sql, values)).run());
+        } else if (parts.matches()) {
             create(parts, values);
         } else if (parts.usePattern(DROP).matches()) {
             drop(Kind.of(parts.group(1)), SqlTokens.unquoted(parts.group(3)), parts.group(2) != null);

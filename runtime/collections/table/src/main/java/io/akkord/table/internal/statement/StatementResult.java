@@ -1,5 +1,6 @@
 package io.akkord.table.internal.statement;
 
+import java.util.function.Supplier;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
 
@@ -12,6 +13,9 @@ public sealed interface StatementResult {
 
     /** A file that has not been written yet. */
     record ToWrite(TableWriter writer, String file) implements StatementResult {}
+
+    /** A change of a Delta Lake table that has not been made yet. Making it yields a sentence about it. */
+    record ToCommit(Supplier<String> change) implements StatementResult {}
 
     /** The statement has changed a definition or a setting. */
     record Done() implements StatementResult {}

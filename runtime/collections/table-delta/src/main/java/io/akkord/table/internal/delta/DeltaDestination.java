@@ -1,0 +1,71 @@
+package io.akkord.table.internal.delta;
+
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Task;
+import io.akkord.table.format.DeltaCommit;
+import io.akkord.table.internal.job.Commit;
+import io.akkord.table.internal.job.Destination;
+import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+
+/**
+ * A Delta table as the output of a job.
+ *
+ * @param mayCreate whether the table may be missing
+ */
+public record DeltaDestination(String location, boolean mayCreate) implements Destination<DeltaWrite, DeltaCommit> {
+
+    /** For the effects that change a table. An outage leaves their outcome unknown, so they wait for hours. */
+    static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000).on(IOException.class).except(AccessDeniedException.class);
+
+    private static final int MOST_ATTEMPTS = 20;
+
+    @Override
+    public String label() {
+        return location;
+    }
+
+    @Override
+    public Task<DeltaWrite> begin(List<DeltaWrite> earlier) {
+        return Task.call(DeltaWrite::begin, location, earlier.stream().findFirst(), mayCreate).impure();
+    }
+
+    @Override
+    public Task<Commit<DeltaCommit>> commitOf(DeltaWrite write) {
+        return Task.call(DeltaDestination::find, write).impure();
+    }
+
+    public static Commit<DeltaCommit> find(DeltaWrite write) throws IOException {
+        DeltaLog log = write.openLog();
+        long first = Math.max(write.version(), log.earliest() - 1);
+        return LoggedCommit.after(first, log).stream()
+                .flatMap(commit -> commit.resultOf(write.id()).stream())
+                .findFirst()
+                .map(Commit::done)
+                .orElse(first > write.version() ? Commit.forgotten() : Commit.absent());
+    }
+
+    @Override
+    public Task<Boolean> isIntact(DeltaWrite write, DeltaCommit result) {
+        return Task.call(DeltaDestination::hasCommit, write, result.version()).impure();
+    }
+
+    /** Later commits do not count, because they are what a table is for. */
+    public static boolean hasCommit(DeltaWrite write, long version) throws IOException {
+        DeltaLog log = write.openLog();
+        return version <= log.latest()
+                && (version < log.earliest() || LoggedCommit.read(version, log.commitFile(version), log).resultOf(write.id()).isPresent());
+    }
+
+    @Override
+    public boolean owns(String input) {
+        return input.equals(location);
+    }
+
+    @Override
+    public boolean startsAgainAfter(TableException failure, int failures) {
+        return failures < MOST_ATTEMPTS && String.valueOf(failure.getMessage()).startsWith(Committer.conflictIn(location));
+    }
+}

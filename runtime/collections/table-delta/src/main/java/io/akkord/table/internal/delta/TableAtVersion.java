@@ -1,0 +1,87 @@
+package io.akkord.table.internal.delta;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.table.engine.Workspace;
+import io.delta.kernel.Snapshot;
+import io.delta.kernel.data.FilteredColumnarBatch;
+import io.delta.kernel.data.Row;
+import io.delta.kernel.defaults.internal.json.JsonUtils;
+import io.delta.kernel.internal.InternalScanFileUtils;
+import io.delta.kernel.internal.TableConfig;
+import io.delta.kernel.internal.actions.AddFile;
+import io.delta.kernel.utils.CloseableIterator;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The state that the kernel gets by replaying the log up to a version. */
+final class TableAtVersion {
+    private final DeltaLog log;
+    private final KernelEngine engine;
+    private final Snapshot snapshot;
+
+    TableAtVersion(DeltaLog log, long version, Workspace workspace) {
+        this.log = log;
+        this.engine = new KernelEngine(log, Optional.of(workspace));
+        this.snapshot = log.snapshot(version, engine);
+    }
+
+    TableDefinition definition() {
+        return TableDefinition.of(snapshot);
+    }
+
+    <T> T setting(TableConfig<T> setting) {
+        try {
+            return setting.fromMetadata(snapshot.getMetadata());
+        } catch (RuntimeException e) {
+            throw log.failure(e);
+        }
+    }
+
+    /** The version of the checkpoint from which the replay began, or 0. */
+    long checkpoint() {
+        return snapshot.getLogSegment().getCheckpointVersionOpt().orElse(0L);
+    }
+
+    DeltaSnapshot forReading() {
+        return new DeltaSnapshot(log, snapshot.getVersion(), definition(), this::forEachFile);
+    }
+
+    List<LoggedFile> files(Predicate<LoggedFile> isWanted) throws IOException {
+        List<LoggedFile> files = new ArrayList<>();
+        forEachFile(file -> {
+            if (isWanted.test(file)) {
+                files.add(file);
+            }
+        });
+        return files;
+    }
+
+    void forEachFile(Consumer<LoggedFile> action) throws IOException {
+        forEachRow(
+                () -> snapshot.getScanBuilder().build().getScanFiles(engine, true),
+                row -> action.accept(LoggedFile.of(new AddFile(row.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL)))));
+    }
+
+    /** Passes on what a checkpoint holds, which includes the removals within the table's retention period. */
+    void forEachAction(Consumer<JsonNode> action) throws IOException {
+        forEachRow(
+                () -> snapshot.getCreateCheckpointIterator(engine),
+                row -> action.accept(TableDefinition.parse(JsonUtils.rowToJson(row))));
+    }
+
+    private void forEachRow(Supplier<CloseableIterator<FilteredColumnarBatch>> source, Consumer<Row> action)
+            throws IOException {
+        try (CloseableIterator<FilteredColumnarBatch> batches = source.get()) {
+            while (batches.hasNext()) {
+                batches.next().getRows().toInMemoryList().forEach(action);
+            }
+        } catch (RuntimeException e) {
+            throw log.failure(e);
+        }
+    }
+}

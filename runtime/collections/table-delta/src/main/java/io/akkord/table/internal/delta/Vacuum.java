@@ -1,0 +1,178 @@
+package io.akkord.table.internal.delta;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.api.internal.Surroundings;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.file.Concurrently;
+import io.delta.kernel.internal.TableConfig;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Deletes the data files that no version within the retention period has, and the expired part of the log.
+ *
+ * <p>It lists the files, and then announces itself with the commit that directly follows the version by which it has judged them.
+ * A write whose uncommitted files are in the list has begun before that commit, so it sees the commit and starts again.
+ */
+public final class Vacuum {
+    /** Where writers put data: into the table's directory, those of partitions, or those with a random prefix. */
+    private static final Pattern DATA = Pattern.compile("(?s)(?:(?:[^/=]+=[^/]*|\\p{Alnum}{1,2})/)*[^/._][^/]*\\.parquet");
+
+    private static final Pattern CHECKPOINT = Pattern.compile("\\d{20}\\.checkpoint\\.parquet");
+
+    private final DeltaLog log;
+    private final TableAtVersion state;
+    private final long tableRetention;
+    private final long retention;
+
+    private Vacuum(DeltaLog log, Workspace workspace, Optional<Duration> given) throws IOException {
+        this.log = log;
+        this.state = new TableAtVersion(log, log.version(Optional.empty()), workspace);
+        this.tableRetention = state.setting(TableConfig.TOMBSTONE_RETENTION);
+        this.retention = given.map(Duration::toMillis).orElse(tableRetention);
+    }
+
+    /** An effect that does no harm if it is repeated. Returns the number of data files that it has deleted. */
+    public static long run(DeltaWrite write, Optional<Duration> retention, boolean isForced) throws IOException, SQLException {
+        List<StoredFile> files = dataFiles(write.openLog());
+        Map<StoredFile, Long> times = new HashMap<>();
+        while (true) {
+            try (Workspace workspace = Workspace.open()) {
+                Vacuum vacuum = new Vacuum(write.openLog(), workspace, retention);
+                vacuum.requireAllowed(isForced);
+                ObjectNode info = LoggedCommit.newInfo(vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, Surroundings.timestamp());
+                long now = info.path("timestamp").asLong();
+                List<StoredFile> unneeded = vacuum.unneeded(files, now, times);
+                if (unneeded.isEmpty() || vacuum.announce(info)) {
+                    Concurrently.map(unneeded, file -> delete(vacuum.log, file));
+                    vacuum.expireLog(now);
+                    return unneeded.size();
+                }
+            } catch (TableException e) {
+                Committer.rethrowOutage(e);
+            }
+        }
+    }
+
+    /** Leaves out the files of other tables that lie within this one. */
+    private static List<StoredFile> dataFiles(DeltaLog log) throws IOException {
+        List<StoredFile> all = log.storage().files(log.location(), Integer.MAX_VALUE);
+        int start = log.location().length() + 1;
+        List<String> others = all.stream()
+                .map(StoredFile::url)
+                .filter(url -> url.indexOf("/_delta_log/", start) > 0)
+                .map(url -> url.substring(0, url.indexOf("/_delta_log/", start) + 1))
+                .distinct()
+                .toList();
+        return all.stream()
+                .filter(file -> DATA.matcher(file.url().substring(start)).matches() && others.stream().noneMatch(file.url()::startsWith))
+                .toList();
+    }
+
+    private void requireAllowed(boolean isForced) {
+        new WriterFeatures(log.location(), state.definition()).requireKnown();
+        if (retention < 0 || (retention < tableRetention && !isForced)) {
+            throw new TableException("The Delta table " + log.location() + " keeps files for " + Duration.ofMillis(tableRetention).toHours()
+                    + " hours, and a shorter period could delete files that queries are reading. If none is running, use"
+                    + " forceVacuum or, in SQL, FORCE");
+        }
+    }
+
+    /** Files are compared by their names alone, so that no other spelling of a path can make a needed file look unknown. */
+    private static String nameOf(String url) {
+        return url.substring(url.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    /** @param times caches when the files of other programs were written */
+    private List<StoredFile> unneeded(List<StoredFile> files, long now, Map<StoredFile, Long> times) throws IOException {
+        Map<String, Long> neededUntil = neededUntil(now - retention);
+        List<StoredFile> unneeded = new ArrayList<>();
+        List<StoredFile> foreign = new ArrayList<>();
+        for (StoredFile file : files) {
+            Optional<Long> time = Optional.ofNullable(neededUntil.get(nameOf(file.url()))).or(() -> DataFileNames.startOfWrite(file.name()));
+            if (time.isEmpty()) {
+                foreign.add(file);
+            } else if (time.get() <= now - retention) {
+                unneeded.add(file);
+            }
+        }
+        List<StoredFile> unknown = foreign.stream().filter(file -> !times.containsKey(file)).toList();
+        List<Optional<Instant>> found = Concurrently.map(unknown, log.storage()::lastModified);
+        for (int i = 0; i < unknown.size(); i++) {
+            times.put(unknown.get(i), found.get(i).map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));
+        }
+        // Other programs do not look for the announcement, so their writes always get the table's own period.
+        foreign.stream().filter(file -> times.getOrDefault(file, now) < now - Math.max(retention, tableRetention)).forEach(unneeded::add);
+        return unneeded;
+    }
+
+    /** For each file that the log names, returns when it was removed from the table. */
+    private Map<String, Long> neededUntil(long cutoff) throws IOException {
+        Map<String, Long> times = new HashMap<>();
+        state.forEachAction(action -> {
+            JsonNode file = action.path(action.hasNonNull("add") ? "add" : "remove");
+            if (file.isObject()) {
+                times.merge(nameOf(log.dataUrl(file.path("path").asText())), file.path("deletionTimestamp").asLong(Long.MAX_VALUE), Math::max);
+            }
+        });
+        if (retention > tableRetention) {
+            // Checkpoints forget a removal after the table's own period, but the commits still have it.
+            long first = lastVersionUntil(cutoff);
+            if (first < log.earliest() && log.earliest() > 0) {
+                throw new TableException("The log of the Delta table " + log.location() + " does not reach back "
+                        + Duration.ofMillis(retention).toHours() + " hours; choose a shorter period");
+            }
+            for (LoggedCommit commit : LoggedCommit.after(first, log)) {
+                commit.removed().forEach((path, time) -> times.merge(nameOf(log.dataUrl(path)), time, Math::max));
+            }
+        }
+        return times;
+    }
+
+    /** Returns -1 if the log begins later, or does not tell. */
+    private long lastVersionUntil(long time) throws IOException {
+        boolean isCovered = log.timeOf(log.earliest()).filter(first -> first.toEpochMilli() <= time).isPresent();
+        return isCovered ? log.versionAt(Instant.ofEpochMilli(time)) : -1;
+    }
+
+    private boolean announce(ObjectNode info) throws IOException {
+        info.putObject("operationParameters")
+                .put("defaultRetentionMillis", Long.toString(tableRetention))
+                .put("specifiedRetentionMillis", Long.toString(retention));
+        return log.create(log.latest() + 1, List.of(LoggedCommit.action(info)));
+    }
+
+    /** Deletes the log before its last expired checkpoint, oldest first, so that what remains has no gap. */
+    private void expireLog(long now) throws IOException {
+        if (!state.setting(TableConfig.EXPIRED_LOG_CLEANUP_ENABLED)) {
+            return;
+        }
+        long expired = lastVersionUntil(now - Math.max(state.setting(TableConfig.LOG_RETENTION), Math.max(retention, tableRetention)));
+        Optional<StoredFile> kept = log.files().headMap(DeltaLog.FOLDER + DeltaLog.prefix(expired + 1), false).descendingMap().values().stream()
+                .filter(file -> CHECKPOINT.matcher(file.name()).matches())
+                .findFirst();
+        if (kept.isPresent()) {
+            String end = DeltaLog.FOLDER + kept.get().name().substring(0, kept.get().name().indexOf('.'));
+            for (StoredFile file : log.files().subMap(DeltaLog.FOLDER + DeltaLog.prefix(0), end).values()) {
+                delete(log, file);
+            }
+        }
+    }
+
+    private static boolean delete(DeltaLog log, StoredFile file) throws IOException {
+        log.storage().delete(file.url());
+        return true;
+    }
+}
