@@ -103,7 +103,8 @@ final class TaskAudit {
             findings.require(
                     !isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure but was recomputed");
             findings.require(
-                    digests.getOrDefault(task, digest) == digest,
+                    digests.getOrDefault(task, digest) == digest
+ || (task < graph.taskCount() && !graph.mustRepeatResult(task)),
                     AuditRule.SAME_RESULT,
                     () -> name(task) + " has a different result than when it was recorded");
         }

@@ -69,6 +69,17 @@ public final class Exprs {
         return Expr.call(BoundSql.of(function.matches("\\w+") ? function : Sql.name(function)), function, arguments);
     }
 
+    /**
+     * Returns a struct of the named columns, or of all columns if none is named. A {@link JavaFunction} can take it as a
+     * {@link Row} or a record.
+     */
+    public static Expr struct(String... columns) {
+        String fields = columns.length == 0
+                ? "*COLUMNS(*)"
+                : Sql.list(List.of(columns), name -> Sql.name(name) + " := " + Sql.name(name));
+        return new Expr(BoundSql.of("struct_pack(", fields, ")"), "struct", Expr.Form.OTHER);
+    }
+
     /** Negates a condition. The result is NULL if the condition is NULL. */
     public static Expr not(Expr condition) {
         return Expr.composed("NOT {0}", condition);

@@ -3,7 +3,9 @@ package io.akkord.table;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.Task;
+import io.akkord.table.function.DeclaredBinding;
 import io.akkord.table.function.FunctionBinding;
+import io.akkord.table.value.Names;
 import io.akkord.table.function.Signature;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.TableException;
@@ -28,9 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JavaFunction {
     private final FunctionBinding binding;
+    private final @Nullable String resultType;
 
-    private JavaFunction(FunctionBinding binding) {
+    private JavaFunction(FunctionBinding binding, @Nullable String resultType) {
         this.binding = binding;
+        this.resultType = resultType;
     }
 
     static JavaFunction of(Runner runner, Operation function, Class<?> result, Class<?>... parameters) {
@@ -39,7 +43,7 @@ public final class JavaFunction {
         return new JavaFunction(new FunctionBinding(
                 Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))),
                 signature,
-                false));
+                false), null);
     }
 
     /**
@@ -47,7 +51,26 @@ public final class JavaFunction {
      * produces NULL without calling the function.
      */
     public JavaFunction takingNulls() {
-        return new JavaFunction(new FunctionBinding(binding.name() + "_n", binding.signature(), true));
+        return new JavaFunction(new FunctionBinding(binding.name() + "_n", binding.signature(), true), resultType);
+    }
+
+    /**
+     * Returns a variant of this function whose result has the given SQL type. A function that returns a {@code List}, a
+     * {@code Map}, a {@link Row} or a generic record needs this, because its class does not tell the type.
+     *
+     * <p>The query fails if a result does not fit the type. A field of a struct that the result lacks is NULL.
+     *
+     * <pre>{@code
+     * JavaFunction words = Tables.in(akkord)
+     *         .function(String.class, List.class, text -> List.of(text.split(" ")))
+     *         .returning("VARCHAR[]");
+     * }</pre>
+     *
+     * @param type a type in DuckDB's dialect, such as {@code VARCHAR[]} or {@code STRUCT(low DOUBLE, high DOUBLE)}
+     */
+    public JavaFunction returning(String type) {
+        String name = Names.ofContent("java", binding.name() + " " + type);
+        return new JavaFunction(new FunctionBinding(name, binding.signature(), binding.takesNulls()), type);
     }
 
     /**
@@ -66,6 +89,14 @@ public final class JavaFunction {
     }
 
     BoundSql name() {
+        if (resultType != null) {
+            return new BoundSql(binding.name(), List.of(new DeclaredBinding(binding, resultType)));
+        }
+        if (binding.signature().needsDeclaredResult()) {
+            throw new TableException("the class " + binding.signature().result().type().getSimpleName()
+                    + " does not tell the type of the function's result; declare it, as in returning(\"VARCHAR[]\"),"
+                    + " or return an array or a record");
+        }
         return new BoundSql(binding.name(), List.of(binding));
     }
 }

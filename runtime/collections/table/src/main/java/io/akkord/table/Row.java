@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.value.NamedValues;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.ToJava;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param names the column names, in table order
  * @param values one value for each column
  */
-public record Row(List<String> names, List<@Nullable Object> values) {
+public record Row(List<String> names, List<@Nullable Object> values) implements NamedValues {
     /** Returns the value at a zero-based column index, or {@code null} for NULL. */
     public @Nullable Object get(int index) {
         return values.get(index);

@@ -11,7 +11,7 @@ final class Summary {
     private Summary() {}
 
     static Table of(Table table) {
-        List<Column> columns = table.schema();
+        List<Column> columns = table.knownSchema();
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
         return table.select(List.of(Exprs.expr("count(*) AS total, " + figures)), "", ColumnUse.LISTED_AND_READ)

@@ -13,7 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.LinkedHashMap;
+import io.akkord.table.query.SourceLabels;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,11 @@ public sealed class Table extends TableActions permits CachedTable {
     /** Finds {@code *} and {@code COLUMNS(...)} where they stand for columns, unlike in a product or in {@code count(*)}. */
     private static final Pattern STAR = Pattern.compile(
             "(?i)(?<!count\\()\\*\\s*($|[,)]|(exclude|replace|rename|not|i?like|glob|similar)\\b)|\\bcolumns\\s*\\(");
+
+    private static final String PLACE = "(getvariable('partition')::BIGINT << 40) + row_number() OVER ()";
+    private static final int MOST_SHOWN = 20;
+
+    static final String POSITION = Sql.name("position of the row#");
 
     Table(Runner runner, Relation relation) {
         this(runner, relation, SchemaCache.of(relation));
@@ -154,8 +163,8 @@ public sealed class Table extends TableActions permits CachedTable {
      * @param value an expression over the existing columns, including the column that it replaces
      */
     public Table with(String column, Expr value) {
-        int index = Names.indexOf(column, columns());
-        return edited(all -> {
+        return edited((table, all) -> {
+            int index = Names.indexOf(column, table.names());
             if (index < 0) {
                 all.add(value.as(column));
             } else {
@@ -183,8 +192,9 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a column does not exist, or no column would remain
      */
     public Table drop(String... columns) {
-        return edited(all -> all.removeAll(
-                Stream.of(columns).map(column -> all.get(indexOf(column))).toList()));
+        List<String> names = List.of(columns);
+        return edited((table, all) -> all.removeAll(
+                names.stream().map(column -> all.get(table.indexOf(column))).toList()));
     }
 
     /**
@@ -195,7 +205,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if the column does not exist, or another column already has the new name
      */
     public Table rename(String column, String name) {
-        return edited(all -> all.set(indexOf(column), Exprs.col(column).as(name)));
+        return edited((table, all) -> all.set(table.indexOf(column), Exprs.col(column).as(name)));
     }
 
     /**
@@ -287,7 +297,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a key column is missing, or two keys have incompatible types, such as string and number
      */
     public Table join(Table right, JoinOn on, JoinKind kind) {
-        return new TablePair(this, right).join(on, kind);
+        return paired(right, pair -> pair.join(on, kind));
     }
 
     /**
@@ -313,7 +323,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
      */
     public Table unionAll(Table other) {
-        return new TablePair(this, other).combine("UNION ALL");
+        return paired(other, pair -> pair.combine("UNION ALL"));
     }
 
     /**
@@ -328,7 +338,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
      */
     public Table union(Table other) {
-        return new TablePair(this, other).combine("UNION");
+        return paired(other, pair -> pair.combine("UNION"));
     }
 
     /**
@@ -341,7 +351,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
      */
     public Table intersect(Table other) {
-        return new TablePair(this, other).combine("INTERSECT");
+        return paired(other, pair -> pair.combine("INTERSECT"));
     }
 
     /**
@@ -354,17 +364,87 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a column exists in only one table, or has incompatible types in the two tables
      */
     public Table except(Table other) {
-        return new TablePair(this, other).combine("EXCEPT");
+        return paired(other, pair -> pair.combine("EXCEPT"));
     }
 
     /**
      * Returns a table without duplicate rows, in unspecified order.
      *
-     * <p>All columns are compared, and two NULL values count as equal. To keep one row per key instead, number each
-     * key's rows with {@link Exprs#rowNumber()} and filter on that number.
+     * <p>All columns are compared, and two NULL values count as equal. To keep one row per key instead, use
+     * {@link #dropDuplicates}.
      */
     public Table distinct() {
         return new Table(runner, query(BoundSql.of("DISTINCT *"), "", ColumnUse.ANY), heading);
+    }
+
+    /**
+     * Keeps the first row of each key, in the order of this table. Sort first to choose the row, and always after an
+     * operation with unspecified row order, such as a join.
+     *
+     * <p>Two NULL values count as equal, and the row order of the result is unspecified.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").orderBy("day desc").dropDuplicates("city").show();
+     * }</pre>
+     *
+     * @param keys the key columns; without any, this method is equivalent to {@link #distinct}
+     */
+    public Table dropDuplicates(String... keys) {
+        if (keys.length == 0) {
+            return distinct();
+        }
+        String first = " QUALIFY row_number() OVER (PARTITION BY " + Sql.list(List.of(keys), Sql::name) + " ORDER BY "
+                + POSITION + ") = 1";
+        return new Table(
+                runner, numbered().query(BoundSql.of("* EXCLUDE (", POSITION, ")"), first, ColumnUse.ANY), heading);
+    }
+
+    /**
+     * Replaces NULL with a value. The columns keep their types, and NaN is not replaced. pandas and Spark call this
+     * operation {@code fillna}.
+     *
+     * <p>The query fails if it has to fill a column that cannot hold the value, such as an integer column with 0.5.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").fillNull(0).fillNull("unknown", "city").show();
+     * }</pre>
+     *
+     * @param columns the columns to fill; without any, all columns of the value's kind, such as all numeric ones
+     * @throws TableException if a named column does not exist, or is of another kind than the value
+     */
+    public Table fillNull(Object value, String... columns) {
+        if (columns.length == 0) {
+            return derived(table -> MissingValues.filled(table, value));
+        }
+        Map<String, Object> values = new LinkedHashMap<>();
+        Stream.of(columns).forEach(column -> values.put(column, value));
+        return fillNull(values);
+    }
+
+    /**
+     * Replaces NULL with a different value in each column, by the rules of {@link #fillNull(Object, String...)}.
+     *
+     * @param values the value for each column that is to be filled
+     * @throws TableException if a column does not exist, or is of another kind than its value
+     */
+    public Table fillNull(Map<String, ?> values) {
+        Map<String, ?> copy = new LinkedHashMap<>(values);
+        return derived(table -> MissingValues.filled(table, copy));
+    }
+
+    /**
+     * Drops the rows that have NULL in any of the given columns. pandas and Spark call this operation {@code dropna}.
+     *
+     * @param columns the columns to check; without any, all columns are checked
+     */
+    public Table dropNulls(String... columns) {
+        List<String> checked = columns.length == 0
+                ? List.of("COLUMNS(*)")
+                : Stream.of(columns).map(Sql::name).toList();
+        String clause = " WHERE " + String.join(" IS NOT NULL AND ", checked) + " IS NOT NULL";
+        return columns.length == 0
+                ? new Table(runner, query(BoundSql.of("*"), clause, ColumnUse.LISTED_AND_READ), heading)
+                : sameColumns(BoundSql.of(clause));
     }
 
     /**
@@ -435,8 +515,7 @@ public sealed class Table extends TableActions permits CachedTable {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("the fraction is " + fraction + "; it must be between 0 and 1");
         }
-        String place = "(getvariable('partition')::BIGINT << 40) + row_number() OVER ()";
-        String draw = "hash(xor(" + place + ", " + (StableHash.draw(seed, 0) >>> 1) + ")) >> 11";
+        String draw = "hash(xor(" + PLACE + ", " + (StableHash.draw(seed, 0) >>> 1) + ")) >> 11";
         return new Table(
                 runner,
                 new Relation.EachPartition(
@@ -450,7 +529,24 @@ public sealed class Table extends TableActions permits CachedTable {
      * which apply to numeric columns.
      */
     public Table describe() {
-        return Summary.of(this);
+        return derived(Summary::of);
+    }
+
+    /**
+     * Describes this table without running anything, as in {@code Table[city VARCHAR, price DOUBLE] from sales.csv}.
+     * The columns appear as far as an earlier call has determined them. Use {@link #toText} to format rows.
+     */
+    @Override
+    public String toString() {
+        List<String> sources = SourceLabels.of(relation);
+        return "Table" + heading.described().map(columns -> "[" + shown(columns) + "]").orElse("")
+                + runner.name().map(name -> " named " + name).orElse("")
+                + (sources.isEmpty() ? " from SQL" : " from " + shown(sources));
+    }
+
+    private static String shown(List<String> all) {
+        return String.join(", ", all.subList(0, Math.min(all.size(), MOST_SHOWN)))
+                + (all.size() > MOST_SHOWN ? " and " + (all.size() - MOST_SHOWN) + " more" : "");
     }
 
     @Override
@@ -480,17 +576,32 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     private int indexOf(String column) {
-        return Names.require(column, columns(), "the table");
+        return Names.require(column, names(), "the table");
     }
 
-    private Table edited(Consumer<List<Expr>> edit) {
-        List<Expr> all = new ArrayList<>(columns().stream().map(Exprs::col).toList());
-        edit.accept(all);
+    private Table edited(BiConsumer<Table, List<Expr>> edit) {
+        return derived(table -> {
+            List<Expr> all = new ArrayList<>(table.names().stream().map(Exprs::col).toList());
+            edit.accept(table, all);
+            return new Table(
+                    runner,
+                    table.select(all, "", ColumnUse.LISTED).relation,
+                    SchemaCache.ofNames(Names.requireDistinct(all.stream().map(Expr::toString).toList())));
+        });
+    }
+
+    Table derived(UnaryOperator<Table> step) {
+        return DerivedTables.of(List.of(this), inputs -> step.apply(inputs.get(0)));
+    }
+
+    private Table paired(Table right, Function<TablePair, Table> step) {
+        return DerivedTables.of(List.of(this, right), sides -> step.apply(new TablePair(sides.get(0), sides.get(1))));
+    }
+
+    /** Adds the column {@link #POSITION}, which ascends in the order of the rows. */
+    Table numbered() {
         return new Table(
-                runner,
-                select(all, "", ColumnUse.LISTED).relation,
-                SchemaCache.ofNames(
-                        Names.requireDistinct(all.stream().map(Expr::toString).toList())));
+                runner, new Relation.EachPartition("SELECT *, " + PLACE + " AS " + POSITION + " FROM input", relation));
     }
 
     private Table sameColumns(BoundSql clauses) {

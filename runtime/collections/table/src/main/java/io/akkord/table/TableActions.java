@@ -18,6 +18,7 @@ import io.akkord.table.value.ToJava;
 import io.akkord.table.write.WriteOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public abstract sealed class TableActions permits Table {
     final Runner runner;
     final Relation relation;
     final SchemaCache heading;
+    private final AtomicReference<@Nullable List<Column>> streamed = new AtomicReference<>();
 
     TableActions(Runner runner, Relation relation, SchemaCache heading) {
         this.runner = runner;
@@ -43,29 +45,46 @@ public abstract sealed class TableActions permits Table {
     abstract Table self();
 
     /**
-     * Returns the names and SQL types of the columns. The schema is determined on first use and then cached in this
-     * object.
+     * Returns the names and SQL types of the columns.
      *
-     * <p>The first call may block while a worker samples text files or reads Parquet footers. Create a new table to see
-     * the schema of files that have changed since then.
+     * <p>If the table reads files, each call blocks while a worker samples them or reads their footers. While a
+     * {@linkplain #stream() stream} of this table is open, the result describes the rows of that stream.
      *
      * @return the columns in table order
      * @throws TableException if the query is invalid or a source cannot be read
      */
     public List<Column> schema() {
-        return heading.columns(() -> runner.unnamed().plan(relation).columns());
+        List<Column> ofStream = streamed.get();
+        if (ofStream != null) {
+            return ofStream;
+        }
+        heading.forget();
+        return knownSchema();
     }
 
-    /** Returns the column names in table order. This may block while a worker inspects the source. */
+    /** Like {@link #schema}, but a cached answer will do. */
+    List<Column> knownSchema() {
+        return heading.columns(() -> runner.unnamed().plan(relation));
+    }
+
+    /** Returns the column names in table order. If the table reads files, this blocks while a worker inspects them. */
     public List<String> columns() {
-        return heading.names(this::sampledSchema);
+        heading.forget();
+        return names();
+    }
+
+    /** Like {@link #columns}, but a cached answer will do. */
+    List<String> names() {
+        return heading.names(this::planSample);
     }
 
     /** Asks for the schema without reading the footers of all remote files, which may have wider types of the same kind. */
     List<Column> sampledSchema() {
-        return heading.sampled(() -> runner.unnamed()
-                .plan(new Relation.Select("FROM input LIMIT 1", Map.of("input", relation), List.of()))
-                .columns());
+        return heading.sampled(this::planSample);
+    }
+
+    private Query planSample() {
+        return runner.unnamed().plan(new Relation.Select("FROM input LIMIT 1", Map.of("input", relation), List.of()));
     }
 
     /**
@@ -161,7 +180,7 @@ public abstract sealed class TableActions permits Table {
      * List<Sale> sales = Tables.in(akkord).csv("sales.csv").toList(Sale.class);
      * }</pre>
      *
-     * @param type a record class, or the value type if the table has a single column
+     * @param type a record class, {@link Row}, or the value type if the table has a single column
      * @return an unmodifiable list, which contains {@code null} for NULL if a single column is read as a type such as
      *     {@code String}
      * @throws TableException if a component has no column, a value does not fit, or the result exceeds the limit of
@@ -191,9 +210,12 @@ public abstract sealed class TableActions permits Table {
     public Stream<Row> stream() {
         return asJob(table -> {
             Query query = table.plan();
-            heading.columns(query::columns);
-            List<String> names = Names.of(query.columns());
-            return KeptPartitions.rows(table.runner, query).map(values -> new Row(names, values));
+            List<Column> columns = query.columns();
+            List<String> names = Names.of(columns);
+            Stream<Row> rows = KeptPartitions.rows(table.runner, query).map(values -> new Row(names, values));
+            heading.columns(() -> query);
+            streamed.set(columns);
+            return rows.onClose(() -> streamed.compareAndSet(columns, null));
         });
     }
 
@@ -204,7 +226,7 @@ public abstract sealed class TableActions permits Table {
      * <p>Values are converted as the stream is consumed, so a value that does not fit fails the stream's terminal
      * operation.
      *
-     * @param type a record class, or the value type if the table has a single column
+     * @param type a record class, {@link Row}, or the value type if the table has a single column
      * @throws TableException if the query fails, or a component has no column
      */
     public <T> Stream<T> stream(Class<T> type) {
@@ -269,8 +291,8 @@ public abstract sealed class TableActions permits Table {
      * Converts this table to a bag of records, which remain on the workers. The conversion follows the rules of
      * {@link #toList}. The query is planned immediately, but runs only when an action computes the bag.
      *
-     * @param type a record class, or the value type if the table has a single column
-     * @see Tables#of(Bag, Class)
+     * @param type a record class, {@link Row}, or the value type if the table has a single column
+     * @see Tables#of(Bag)
      */
     public <T> Bag<T> toBag(Class<T> type) {
         return Bags.in(runner.session()).fromPartitions(tasks().partitions(type));

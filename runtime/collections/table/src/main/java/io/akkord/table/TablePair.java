@@ -26,12 +26,12 @@ record TablePair(Table left, Table right) {
                 .map(JoinOn.Key::left)
                 .toList();
         List<Expr> columns = new ArrayList<>();
-        for (String name : left.columns()) {
+        for (String name : left.names()) {
             columns.add(Names.indexOf(name, shared) < 0 ? Exprs.left(name) : sharedKey(name, kind));
         }
-        for (String name : kind == JoinKind.SEMI || kind == JoinKind.ANTI ? List.<String>of() : right.columns()) {
+        for (String name : kind == JoinKind.SEMI || kind == JoinKind.ANTI ? List.<String>of() : right.names()) {
             if (Names.indexOf(name, shared) < 0) {
-                columns.add(Exprs.right(name).as(Names.indexOf(name, left.columns()) < 0 ? name : name + "_right"));
+                columns.add(Exprs.right(name).as(Names.indexOf(name, left.names()) < 0 ? name : name + "_right"));
             }
         }
         String tables = LEFT + " " + kind.name().replace('_', ' ') + " JOIN " + RIGHT;
@@ -50,13 +50,13 @@ record TablePair(Table left, Table right) {
     }
 
     Table combine(String operator) {
-        Stream.concat(left.columns().stream(), right.columns().stream())
+        Stream.concat(left.names().stream(), right.names().stream())
                 .distinct()
                 .forEach(name -> requireComparable(name, name));
-        String select = "SELECT " + Sql.list(left.columns(), Sql::name) + " FROM ";
+        String select = "SELECT " + Sql.list(left.names(), Sql::name) + " FROM ";
         return table(
                 BoundSql.of(select, LEFT, " ", operator, " ", select, RIGHT),
-                left.columns(),
+                left.names(),
                 operator.equals("UNION ALL") ? ColumnUse.LISTED : ColumnUse.LISTED_AND_READ);
     }
 
@@ -88,7 +88,7 @@ record TablePair(Table left, Table right) {
                 .type();
     }
 
-    private static String family(String type) {
+    static String family(String type) {
         return SqlType.parse(type)
                 .withScalars(scalar -> SqlType.scalar(
                         switch (scalar.text()) {

@@ -15,6 +15,7 @@ import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.avro.AvroSource;
+import io.akkord.table.internal.convert.InferredRows;
 import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.query.Notices;
@@ -352,7 +353,8 @@ public final class Tables {
      * Table cities = Tables.in(akkord).of(List.of(new City("Bonn", "NW"), new City("Ulm", "BW")));
      * }</pre>
      *
-     * @param records the rows; the class of the first record determines the columns
+     * @param records the rows; the class of the first record determines the columns. The columns of {@link Row}s are
+     *     inferred as by {@link #ofMaps}
      * @throws TableException if the list is empty; use {@link #of(List, Class)} in that case
      */
     public Table of(List<? extends Record> records) {
@@ -371,16 +373,66 @@ public final class Tables {
     }
 
     /**
+     * Returns a table with one row per map and one column per key. A missing key is NULL.
+     *
+     * <p>Each column gets the narrowest type that holds all its values. The columns appear in the order of the maps if
+     * these are linked or sorted, and in alphabetical order otherwise.
+     *
+     * <pre>{@code
+     * Table cities = Tables.in(akkord).ofMaps(List.of(Map.of("name", "Bonn", "people", 335_000), Map.of("name", "Ulm")));
+     * }</pre>
+     *
+     * @throws TableException if no map has a key, or the values of a column have no common type
+     */
+    public Table ofMaps(List<? extends Map<String, ?>> rows) {
+        return inferred(rows, Map.class);
+    }
+
+    /**
+     * Returns a table with the elements of a bag, and infers its columns as {@link #ofMaps} does. The elements may be
+     * {@link Row}s, maps, or records such as pairs. Any other element becomes a row with the single column {@code value}.
+     *
+     * <p>This method computes the bag immediately to look at all its values, and each query computes it again. Use
+     * {@link #of(Bag, Class)} with a record class to avoid the first computation.
+     *
+     * @throws TableException if the bag is empty, or the values of a column have no common type
+     */
+    public Table of(Bag<?> bag) {
+        return inferred(bag);
+    }
+
+    private <T> Table inferred(Bag<T> bag) {
+        InferredRows found = runner.compute(runner.labels().step("plan"), InferredRows.ofPartitions(bag.partitions()));
+        List<Column> columns = found.checkedColumns();
+        return computed(
+                Bag.class,
+                columns,
+                found.count(),
+                bag.partitions().stream()
+                        .map(rows -> Task.combine(InferredRows::stored, Task.literal(columns), rows))
+                        .toList());
+    }
+
+    private Table inferred(List<?> rows, Class<?> type) {
+        List<Column> columns = InferredRows.of(rows).checkedColumns();
+        return given(InferredRows.cells(columns, rows), type, columns);
+    }
+
+    /**
      * Returns a table with the records of a bag, which is recomputed for each query. Decimals are stored with nine
      * decimal places and times with microsecond precision. More precise values are rejected.
      *
      * <p>The planner cannot know the size of a bag, and assumes one million rows per partition when it plans a join.
      *
      * @param bag the rows; each partition of the bag becomes a partition of the table
-     * @param type the record class, whose components become the columns
+     * @param type the record class, whose components become the columns. For {@link Row} and generic records, this
+     *     method is equivalent to {@link #of(Bag)}
      * @see TableActions#toBag
      */
     public <R extends Record> Table of(Bag<R> bag, Class<R> type) {
+        if (InferredRows.needsValues(type)) {
+            return inferred(bag);
+        }
         List<Column> columns = TypeInference.columns(type, List.of());
         List<Task<Partition>> partitions = bag.partitions().stream()
                 .map(records -> Task.combine(GivenRows::stored, Task.literal(columns), records))
@@ -391,7 +443,12 @@ public final class Tables {
     }
 
     private Table given(List<?> records, Class<?> type) {
-        List<Column> columns = TypeInference.columns(type, records);
+        return type == Row.class
+                ? inferred(records, type)
+                : given(records, type, TypeInference.columns(type, records));
+    }
+
+    private Table given(List<?> records, Class<?> type, List<Column> columns) {
         return computed(
                 type,
                 columns,
@@ -457,9 +514,10 @@ public final class Tables {
      * becomes the cause of the query's {@link TableException}.
      *
      * @param parameter Boolean, Integer, Long, Double, String, an enum, BigInteger, BigDecimal, LocalDate,
-     *     LocalDateTime or Instant
+     *     LocalDateTime, Instant or {@code byte[]}; {@code List} or an array for a list; {@code Map} for a map; or
+     *     {@link Row} or a record for a {@linkplain Exprs#struct struct}
      * @param result any type supported as a record component; a record becomes a struct, an array becomes a list, and
-     *     {@code null} becomes NULL
+     *     {@code null} becomes NULL. {@code List}, {@code Map} and {@link Row} need {@link JavaFunction#returning}
      * @param function computes the result for one row
      * @see JavaFunction#takingNulls()
      */

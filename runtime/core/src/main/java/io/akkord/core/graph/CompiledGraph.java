@@ -178,6 +178,19 @@ public final class CompiledGraph {
         return operationTable.get(operationRow(task));
     }
 
+    /**
+     * Whether a second run of a pure task must give the same bytes. The stages of a query may return their rows in another order
+     * and report their duration, and a task that only passes results on inherits the differences of these.
+     */
+    public boolean mustRepeatResult(int task) {
+        OperationSpec operation = operation(task);
+        List<OperationSpec> steps = operation.steps().length == 0
+                ? List.of(operation)
+                : Arrays.stream(operation.steps()).mapToObj(this::operationAt).toList();
+        return steps.stream().noneMatch(OperationSpec::isOfQuery)
+                && steps.stream().anyMatch(step -> !step.className().isEmpty());
+    }
+
     public int operationRow(int task) {
         return operations.get(task);
     }

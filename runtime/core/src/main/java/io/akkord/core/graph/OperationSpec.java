@@ -255,4 +255,8 @@ public record OperationSpec(
     public boolean belongsToLibrary() {
         return fingerprint == 0 && className.startsWith("io.akkord.");
     }
+
+    boolean isOfQuery() {
+        return belongsToLibrary() && className.startsWith("io.akkord.table.");
+    }
 }

@@ -15,7 +15,12 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.akkord.table.internal.convert.Conformed;
+import io.akkord.table.internal.convert.NestedText;
 import java.util.stream.IntStream;
 import org.duckdb.DuckDBDataChunkReader;
 import org.duckdb.DuckDBFunctions;
@@ -37,20 +42,24 @@ final class BoundFunction {
     private final List<VectorType> parameters;
     private final VectorType result;
     private final SqlType resultType;
+    private final boolean isDeclared;
     private final ToJava values = new ToJava();
+    private final Conformed conformed = new Conformed();
+    private final Map<String, SqlType> nestedTypes = new HashMap<>();
 
-    private BoundFunction(FunctionBinding binding, Workspace workspace) {
+    private BoundFunction(FunctionBinding binding, Optional<SqlType> declared, Workspace workspace) {
         Signature signature = binding.signature();
         this.binding = binding;
         this.workspace = workspace;
         this.function = signature.function().get();
         this.parameters = signature.vectors();
-        this.result = VectorType.ofResult(signature.result().type());
-        this.resultType = signature.resultType();
+        this.isDeclared = declared.isPresent();
+        this.result = isDeclared ? VectorType.STRING : VectorType.ofResult(signature.result().type());
+        this.resultType = declared.orElseGet(signature::resultType);
     }
 
-    static void bind(FunctionBinding binding, Workspace workspace) throws SQLException {
-        BoundFunction bound = new BoundFunction(binding, workspace);
+    static void bind(FunctionBinding binding, Optional<SqlType> declared, Workspace workspace) throws SQLException {
+        BoundFunction bound = new BoundFunction(binding, declared, workspace);
         Deque<BoundFunction> ofThread = BOUND.get();
         ofThread.push(bound);
         workspace.onClose(() -> ofThread.remove(bound));
@@ -91,6 +100,7 @@ final class BoundFunction {
         try {
             for (long row = 0, rows = in.rowCount(); row < rows; row++) {
                 Object value = read(vectors, row, arguments) || binding.takesNulls() ? call(arguments) : null;
+                value = isDeclared ? conformed.value(value, resultType) : value;
                 if (value == null) {
                     out.setNull(row);
                 } else {
@@ -101,7 +111,7 @@ final class BoundFunction {
             throw workspace.causeOfFailure(new TableException(
                     String.format(
                             "a Java function failed for %s: %s",
-                            UnicodeText.truncate(Arrays.toString(arguments), 200), e),
+                            UnicodeText.truncate(Arrays.deepToString(arguments), 200), e),
                     e));
         }
     }
@@ -111,13 +121,22 @@ final class BoundFunction {
         boolean isWhole = true;
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = vectors.get(i).isNull(row) ? null : parameters.get(i).read(vectors.get(i), row);
-            if (parameters.get(i) == VectorType.ENUM) {
+            if (parameters.get(i) == VectorType.NESTED && arguments[i] instanceof String typed) {
+                arguments[i] = nested(typed);
+            }
+            if (parameters.get(i) == VectorType.ENUM || parameters.get(i) == VectorType.NESTED) {
                 arguments[i] = values.convert(
                         arguments[i], binding.signature().parameters().get(i).type());
             }
             isWhole &= arguments[i] != null;
         }
         return isWhole;
+    }
+
+    private @Nullable Object nested(String typed) {
+        int end = typed.indexOf('\u0001');
+        return NestedText.read(
+                typed.substring(end + 1), nestedTypes.computeIfAbsent(typed.substring(0, end), SqlType::parse));
     }
 
     @SuppressWarnings({"unchecked", "NullAway"

@@ -3,6 +3,7 @@ package io.akkord.table.function;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Workspace;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
  * A user's function in a query.
@@ -12,6 +13,6 @@ import java.sql.SQLException;
 public record FunctionBinding(String name, Signature signature, boolean takesNulls) implements Binding {
     @Override
     public void bind(Workspace workspace) throws SQLException {
-        BoundFunction.bind(this, workspace);
+        BoundFunction.bind(this, Optional.empty(), workspace);
     }
 }

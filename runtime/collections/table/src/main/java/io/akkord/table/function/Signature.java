@@ -3,6 +3,7 @@ package io.akkord.table.function;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.TaskCodec;
+import io.akkord.table.internal.convert.InferredRows;
 import io.akkord.table.value.ClassToken;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
@@ -17,8 +18,13 @@ public record Signature(Portable<Operation> function, List<ClassToken> parameter
     public String name() {
         return Names.ofContent(
                 "java",
-                vectors() + " " + resultType()
+                vectors() + " " + (needsDeclaredResult() ? "" : resultType())
                         + HexFormat.of().formatHex(TaskCodec.current().encode(this)));
+    }
+
+    /** Whether the class of the result leaves its type open. */
+    public boolean needsDeclaredResult() {
+        return VectorType.isContainer(result.type()) || InferredRows.needsValues(result.type());
     }
 
     SqlType resultType() {

@@ -10,7 +10,10 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.util.List;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBColumnType;
 import org.duckdb.DuckDBReadableVector;
@@ -30,7 +33,10 @@ enum VectorType {
     DATE(LocalDate.class, DuckDBColumnType.DATE),
     /** As text, since the engine would round nanoseconds. */
     DATE_TIME(LocalDateTime.class, DuckDBColumnType.VARCHAR),
-    INSTANT(Instant.class, DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE);
+    INSTANT(Instant.class, DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE),
+    BYTES(byte[].class, DuckDBColumnType.VARCHAR),
+    /** A list, a map or a struct, as the name of its type, the character U+0001 and its text. */
+    NESTED(Void.class, DuckDBColumnType.VARCHAR);
 
     private final Class<?> java;
     private final DuckDBColumnType engine;
@@ -41,12 +47,19 @@ enum VectorType {
     }
 
     static VectorType ofParameter(Class<?> type) {
+        if (type.isRecord() || (type.isArray() && type != byte[].class) || isContainer(type)) {
+            return NESTED;
+        }
         return Stream.of(values())
                 .filter(each -> each.java.isAssignableFrom(type))
                 .findFirst()
                 .orElseThrow(() -> new TableException("a function cannot accept a " + type.getSimpleName()
-                        + "; use one of " + Sql.list(List.of(values()), each -> each.java.getSimpleName())
-                        + ", or work on records with toBag"));
+                        + "; use one of " + Sql.list(EnumSet.range(BOOLEAN, BYTES), each -> each.java.getSimpleName())
+                        + ", List, Map, Row, an array or a record"));
+    }
+
+    static boolean isContainer(Class<?> type) {
+        return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
     }
 
     static VectorType ofResult(Class<?> type) {
@@ -65,6 +78,8 @@ enum VectorType {
         return switch (this) {
             case DECIMAL -> Sql.cast(expression, "VARCHAR");
             case DATE_TIME -> Sql.cast("coalesce(" + expression + ", NULL::TIMESTAMP)", "VARCHAR");
+            case BYTES -> "hex(coalesce(" + expression + ", NULL::BLOB))";
+            case NESTED -> "typeof(" + expression + ") || chr(1) || " + Sql.cast(expression, "VARCHAR");
             default -> expression;
         };
     }
@@ -75,7 +90,8 @@ enum VectorType {
             case INTEGER -> vector.getInt(row);
             case LONG -> vector.getLong(row);
             case DOUBLE -> vector.getDouble(row);
-            case STRING, ENUM -> vector.getString(row);
+            case STRING, ENUM, NESTED -> vector.getString(row);
+            case BYTES -> HexFormat.of().parseHex(vector.getString(row));
             case BIG_INTEGER -> vector.getHugeInt(row);
             case DECIMAL -> new BigDecimal(vector.getString(row));
             case DATE -> vector.getLocalDate(row);

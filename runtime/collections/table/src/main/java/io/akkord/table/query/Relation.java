@@ -8,6 +8,7 @@ import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** How the rows of a table come about. Rows keep their order through filters, derived columns, limits and unions. */
@@ -30,9 +31,18 @@ public sealed interface Relation {
      * One query in DuckDB's dialect.
      *
      * @param tables by the names that they have in this text
+     * @param derivation present if the text lists columns of sources, which may change
      */
-    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse)
+    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse, Optional<Derivation> derivation)
             implements Relation {
+        public Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse) {
+            this(sql, tables, bindings, columnUse, Optional.empty());
+        }
+
+        public Select derivedBy(Derivation step) {
+            return new Select(sql, tables, bindings, columnUse, Optional.of(step));
+        }
+
         public Select(String sql, Map<String, Relation> tables, List<Binding> bindings) {
             this(sql, tables, bindings, ColumnUse.ANY);
         }

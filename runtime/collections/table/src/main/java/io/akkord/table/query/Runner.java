@@ -111,15 +111,15 @@ public record Runner(
     }
 
     private Query plan(Relation relation, boolean adapts) {
-        Supplier<Query> recorded = () -> planSilently(relation, adapts);
+        Supplier<Query> recorded = () -> new Planning(this, adapts).of(relation);
         Query query = observer.isEmpty()
                 ? recorded.get()
-                : observer.get().planning(this, recorded, () -> unnamed().planSilently(relation, adapts));
+                : observer.get().planning(this, recorded, () -> new Planning(unnamed(), adapts).of(relation));
         notices.planned(query);
         return query;
     }
 
-    private Query planSilently(Relation relation, boolean adapts) {
+    Query planAsWritten(Relation relation, boolean adapts) {
         return reported(
                 labels.planning(relation),
                 () -> Query.plan(

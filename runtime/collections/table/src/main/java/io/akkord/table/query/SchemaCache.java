@@ -2,11 +2,15 @@ package io.akkord.table.query;
 
 import io.akkord.api.Session;
 import io.akkord.api.internal.Recorded;
+import io.akkord.table.query.Heading.SourceColumns;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +24,40 @@ public final class SchemaCache {
     private final Known ofProgram;
     private final Map<Session, Known> ofRuns = Collections.synchronizedMap(new WeakHashMap<>(0));
 
+    /** Guarded by itself, but not while a question is asked. */
     private static final class Known {
         volatile @Nullable List<String> names;
         volatile @Nullable List<Column> columns;
         volatile @Nullable List<Column> sampled;
+        volatile Set<SourceColumns> basis;
 
-        Known(@Nullable List<String> names, @Nullable List<Column> columns) {
+        Known(@Nullable List<String> names, @Nullable List<Column> columns, Set<SourceColumns> basis) {
             this.names = names;
             this.columns = columns;
+            this.basis = basis;
         }
 
         Known copy() {
-            return new Known(names, columns);
+            return new Known(names, columns, basis);
+        }
+
+        synchronized List<Column> learn(Heading heading, boolean isSample) {
+            Set<SourceColumns> all = new HashSet<>(basis);
+            all.addAll(heading.basis());
+            basis = Set.copyOf(all);
+            if (isSample) {
+                sampled = heading.columns();
+            } else {
+                columns = heading.columns();
+            }
+            return heading.columns();
+        }
+
+        synchronized void forget() {
+            names = null;
+            columns = null;
+            sampled = null;
+            basis = Set.of();
         }
     }
 
@@ -48,44 +74,62 @@ public final class SchemaCache {
                 null,
                 relation instanceof Relation.Computed computed
                         ? computed.facts().columns()
-                        : null));
+                        : null,
+                Set.of()));
     }
 
     public static SchemaCache ofNames(List<String> names) {
-        return new SchemaCache(new Known(names, null));
+        return new SchemaCache(new Known(names, null, Set.of()));
+    }
+
+    /** Returns a copy whose knowledge was derived from these columns of sources. */
+    public SchemaCache basedOn(Set<SourceColumns> basis) {
+        return new SchemaCache(new Known(given.names, given.columns, basis));
     }
 
     private Known known() {
         return Recorded.mayChangeCalls() ? ofRuns.computeIfAbsent(Session.current(), run -> given.copy()) : ofProgram;
     }
 
-    public List<Column> columns(Supplier<List<Column>> ask) {
+    /** Returns the columns of sources from which the cached answers follow. */
+    public Set<SourceColumns> basis() {
+        return known().basis;
+    }
+
+    /** Drops the answers if a source may have changed them, and returns whether there were such answers. */
+    public boolean forget() {
+        Known known = known();
+        boolean mayBeStale = !known.basis.isEmpty() && Derivation.mayAskAgain();
+        if (mayBeStale) {
+            known.forget();
+        }
+        return mayBeStale;
+    }
+
+    public List<Column> columns(Supplier<Query> ask) {
         Known known = known();
         List<Column> columns = known.columns;
-        if (columns == null) {
-            columns = List.copyOf(ask.get());
-            known.columns = columns;
-        }
-        return columns;
+        return columns == null ? known.learn(Heading.of(ask.get()), false) : columns;
     }
 
-    public List<Column> sampled(Supplier<List<Column>> ask) {
+    public List<Column> sampled(Supplier<Query> ask) {
         Known known = known();
-        List<Column> columns = known.columns == null ? known.sampled : known.columns;
-        if (columns == null) {
-            columns = List.copyOf(ask.get());
-            known.sampled = columns;
-        }
-        return columns;
+        return types(known).orElseGet(() -> known.learn(Heading.of(ask.get()), true));
     }
 
-    public List<String> names(Supplier<List<Column>> ask) {
-        Known known = known();
-        List<String> names = known.names;
-        if (names == null) {
-            names = Names.of(ask.get());
-            known.names = names;
-        }
-        return names;
+    private static Optional<List<Column>> types(Known known) {
+        return Optional.ofNullable(known.columns).or(() -> Optional.ofNullable(known.sampled));
+    }
+
+    public List<String> names(Supplier<Query> ask) {
+        List<String> names = known().names;
+        return names == null ? Names.of(sampled(ask)) : names;
+    }
+
+    /** Describes the columns as they were last seen, without asking. */
+    public Optional<List<String>> described() {
+        return types(ofProgram)
+                .map(columns -> columns.stream().map(Column::toString).toList())
+                .or(() -> Optional.ofNullable(ofProgram.names));
     }
 }

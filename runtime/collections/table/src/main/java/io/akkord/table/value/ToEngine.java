@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -79,6 +80,14 @@ public final class ToEngine {
 
     private static void struct(Object record, SqlType type, StringBuilder out) {
         Iterator<SqlType> fields = type.children().iterator();
+        if (record instanceof List<?> cells) {
+            Iterator<String> names = type.names().iterator();
+            enclose("{}", cells, out, cell -> {
+                quote(names.next(), out);
+                json(cell, fields.next(), out.append(':'));
+            });
+            return;
+        }
         enclose("{}", JavaTypes.components(record.getClass()), out, component -> {
             quote(component.getName(), out);
             try {

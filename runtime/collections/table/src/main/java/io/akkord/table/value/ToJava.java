@@ -43,6 +43,9 @@ public final class ToJava {
 
     /** What makes a record of each row, or a value of its only column. Columns that do not fit are refused at once. */
     public Function<List<@Nullable Object>, @Nullable Object> rowsAs(Class<?> type, List<String> names) {
+        if (NamedValues.class.isAssignableFrom(type)) {
+            return row -> NamedValues.of(type, names, row);
+        }
         if (type.isRecord() && type != Interval.class) {
             return new RecordMaker(type, names, this)::make;
         }
@@ -96,6 +99,9 @@ public final class ToJava {
         Class<?> type = JavaTypes.raw(declared);
         if (type.isRecord()) {
             List<String> names = map.keySet().stream().map(String::valueOf).toList();
+            if (NamedValues.class.isAssignableFrom(type)) {
+                return NamedValues.of(type, names, new ArrayList<>(map.values()));
+            }
             return makers.computeIfAbsent(List.of(type, names), key -> new RecordMaker(type, names, this))
                     .make(new ArrayList<>(map.values()));
         } else if (!Map.class.isAssignableFrom(type)) {

@@ -4,6 +4,7 @@ import io.akkord.array.Block;
 import io.akkord.array.DType;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.convert.ArrayRows;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.ToJava;
@@ -26,7 +27,7 @@ public record BlockSink(DType type, List<Integer> rows) implements Sink<Block> {
         public Integer take(Workspace workspace, String select, List<Column> columns, int partition)
                 throws SQLException {
             long rows = Long.parseLong(workspace.text("SELECT count(*) FROM (" + select + ")"));
-            if (rows * columns.size() > MOST_ELEMENTS) {
+            if (rows * ArrayRows.width(columns) > MOST_ELEMENTS) {
                 throw new TableException("a partition has " + rows
                         + " rows, too many for a chunk; pass a smaller size to Tables.withPartitionBytes");
             }
@@ -37,20 +38,27 @@ public record BlockSink(DType type, List<Integer> rows) implements Sink<Block> {
     @Override
     public Block take(Workspace workspace, String select, List<Column> columns, int partition) throws SQLException {
         int expected = rows.get(partition);
-        int width = columns.size();
+        int width = ArrayRows.width(columns);
+        int[] lengths = columns.stream().mapToInt(ArrayRows::length).toArray();
         Object elements = type.allocate(expected * width);
         ToJava values = new ToJava();
         AtomicInteger next = new AtomicInteger();
         workspace.query(select, row -> {
             int index = next.getAndIncrement();
-            for (int i = 0; i < width && index < expected; i++) {
-                Array.set(
-                        elements,
-                        index * width + i,
-                        values.convert(
-                                row.getObject(i + 1),
-                                elements.getClass().getComponentType(),
-                                columns.get(i).name()));
+            int at = index * width;
+            for (int i = 0; i < lengths.length && index < expected; i++) {
+                Object cell = row.getObject(i + 1);
+                Object[] vector = cell instanceof java.sql.Array list ? (Object[]) list.getArray() : null;
+                for (int j = 0; j < lengths[i]; j++) {
+                    Object value = vector == null ? cell : vector[j];
+                    Array.set(
+                            elements,
+                            at++,
+                            values.convert(
+                                    value == null && type.isFloating() ? (Object) Double.NaN : value,
+                                    elements.getClass().getComponentType(),
+                                    columns.get(i).name()));
+                }
             }
             return true;
         });

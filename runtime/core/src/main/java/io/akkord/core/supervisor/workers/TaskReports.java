@@ -261,7 +261,7 @@ public final class TaskReports {
 
     private void warnIfDifferent(Completion completion, int task) {
         int digest = completion.columns().digests()[completion.row()];
-        if (digest != tasks.digest(task)) {
+        if (digest != tasks.digest(task) && state.graph().mustRepeatResult(task)) {
             recorder.instruct(new Instruction.Warn("operation "
                     + state.graph().operation(task).displayName() + " returned a different result when task "
                     + state.graph().key(task) + " ran again: it is not pure; mark the task impure()"));

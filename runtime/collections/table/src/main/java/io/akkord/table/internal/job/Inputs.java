@@ -10,6 +10,7 @@ import io.akkord.table.query.SourceUse;
 import io.akkord.table.source.TableSource;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import io.akkord.table.value.JavaTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -117,7 +118,8 @@ final class Inputs {
     /** Partitions are records, also those of a user's own source, so their files can be found without knowing their types. */
     private static void collect(@Nullable Object value, List<Object> values) {
         if (value instanceof Record record && !(value instanceof StoredFile)) {
-            Stream.of(record.getClass().getRecordComponents()).forEach(each -> collect(valueOf(each, record), values));
+            if (record.getClass().getRecordComponents().length > 0) {
+JavaTypes.components(record.getClass()).forEach(each -> collect(JavaTypes.valueOf(each, record), values)); }
         } else if (value instanceof Collection<?> elements) {
             elements.forEach(element -> collect(element, values));
         } else if (value instanceof Map<?, ?> map) {
@@ -126,16 +128,6 @@ final class Inputs {
             collect(optional.orElse(null), values);
         } else {
             values.add(value instanceof StoredFile ? value : Arrays.deepToString(new Object[] {value}));
-        }
-    }
-
-    private static @Nullable Object valueOf(RecordComponent component, Record record) {
-        try {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            return accessor.invoke(record);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the component " + component + " cannot be read", e);
         }
     }
 }

@@ -145,6 +145,11 @@ public final class Job<R> {
         if (isOtherQuery && hasCompleted && mayRerun()) {
             return rerun();
         }
+        if (isOtherQuery && hasCompleted) {
+            throw new GraphRejectedException("the job \"" + runner.name().orElseThrow()
+                    + "\" has already run with another query or with other columns; use a new name, or call"
+                    + " rerunIfChanged(): " + failure.getMessage());
+        }
         if (isOtherQuery || (hasCompleted && (action.writes() || NamedGraphs.isOfPrunedGraph(failure)))) {
             throw failure;
         }
