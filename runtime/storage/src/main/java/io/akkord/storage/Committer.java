@@ -14,8 +14,14 @@ interface Committer {
     /** The file that says that a folder is complete. */
     String MARKER = "_SUCCESS";
 
+    /** How the names of the empty files begin that identify a commit. */
+    String ID_FILE = "." + MARKER + ".";
+
     /** How many replaced commits a directory remembers, so that repeating one of them is not taken for a conflict. */
     int REMEMBERED_COMMITS = 8;
+
+    /** Restores what an interrupted commit of another write has left in disorder. */
+    default void recover() throws IOException {}
 
     FolderVersion version() throws IOException;
 

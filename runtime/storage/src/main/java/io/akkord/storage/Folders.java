@@ -26,6 +26,10 @@ final class Folders {
         return known == null ? store.children(folder) : known;
     }
 
+    void remember(Location folder, List<Entry> children) {
+        fetched.put(folder, children);
+    }
+
     /** Whether a folder is known to exist, and listing it takes no further request. */
     boolean isFetched(Location folder) {
         return fetched.containsKey(folder);

@@ -66,21 +66,34 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
                     after.requireComplete(walk);
                 }
                 hiddenData(walk).ifPresent(warnings::add);
+                displacedData(walk).ifPresent(warnings::add);
                 List<Entry> committed =
                         store instanceof FlatStore ? after.committed(walk.files()) : List.copyOf(walk.files());
-                if (committed.isEmpty() && !walk.files().isEmpty() && after.equals(Manifests.NONE)) {
+                boolean hasParts = !walk.files().isEmpty() || !walk.staging().isEmpty();
+                if (committed.isEmpty() && hasParts && after.equals(Manifests.NONE)) {
                     throw new NoSuchFileException(pattern.toString(), null, "has only parts that are not committed");
                 }
                 if (committed.isEmpty() && !walk.folderExists()) {
                     warnings.add(0, "no such file");
                     throw new NoSuchFileException(pattern.toString(), null, String.join("; ", warnings));
                 }
-                return new Listing(stored(committed), List.copyOf(warnings));
+                // A displaced file has another version, which a reader that follows files would take for a change.
+                return new Listing(
+                        stored(committed.stream()
+                                .filter(file -> needsAllParts || !file.isDisplaced())
+                                .toList()),
+                        List.copyOf(warnings));
             }
             before = after;
         }
-        throw new FileSystemException(
-                pattern.toString(), null, "is being rewritten faster than it can be listed; wait for its writers");
+        throw neverAtRest(pattern);
+    }
+
+    static IOException neverAtRest(Location location) {
+        return new FileSystemException(
+                location.toString(),
+                null,
+                "is being rewritten faster than it can be listed; wait for its writers, or use a Delta Lake table");
     }
 
     /** Walks all that the braces of a pattern stand for, and returns the warnings. */
@@ -108,6 +121,15 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
             files.add(StoredFile.of(entry));
         }
         return List.copyOf(files);
+    }
+
+    private static Optional<String> displacedData(Walk walk) {
+        return walk.files().stream()
+                .filter(Entry::isDisplaced)
+                .findFirst()
+                .map(file -> file.location() + " is read from " + file.actual().location()
+                        + ", because a write that replaces its directory is running or was interrupted; the next write"
+                        + " of that directory moves it back");
     }
 
     private static Optional<String> hiddenData(Walk walk) {

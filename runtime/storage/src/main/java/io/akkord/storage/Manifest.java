@@ -18,14 +18,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a commit in a bucket has made of a folder. Parts lie under their last names from the start, with a tag of the
- * folder and the try, and count once this names them. A copy in another folder is a file like any other.
+ * What a commit in a bucket has made of a folder. The name of a part has a tag of the folder and the try, and the part counts
+ * once this names it. A copy in another folder is a file like any other.
  *
  * @param id of the writing
  * @param parts paths within the folder
@@ -37,6 +38,7 @@ record Manifest(String id, Set<String> parts, Set<String> doomed, List<String> e
     private static final String PART = "+ ";
     private static final String DOOMED = "- ";
     private static final String EARLIER = "< ";
+    private static final String STAGED = "_temporary-";
     private static final Pattern TAGGED = Pattern.compile("(?s)[^.]*-(\\p{XDigit}{8})\\p{XDigit}{16}(\\..*)?");
 
     /** The path of a part within its folder. */
@@ -46,6 +48,32 @@ record Manifest(String id, Set<String> parts, Set<String> doomed, List<String> e
         return new StringBuilder(part.name())
                 .insert(end, "-" + tag(folder) + part.attempt())
                 .toString();
+    }
+
+    /** The name of a part before its commit. It is hidden and has no extension, so that other programs leave it out. */
+    static String staged(Location folder, Part part) {
+        return STAGED + tag(folder) + part.attempt();
+    }
+
+    static boolean isStaged(Location file) {
+        return file.name().startsWith(STAGED) && folderOf(file).isPresent();
+    }
+
+    /**
+     * Returns the empty file which says that this version of a manifest lists exactly these parts and dooms nothing. A reader
+     * who finds it in a listing need not fetch the manifest, which would take a request for each day of a table.
+     */
+    static Location seal(Entry marker, Set<String> parts) {
+        byte[] text = (marker.version() + "\n" + lines(PART, new TreeSet<>(parts))).getBytes(UTF_8);
+        return marker.location()
+                .parent()
+                .child(Committer.ID_FILE
+                        + UUID.nameUUIDFromBytes(text).toString().replace("-", ""));
+    }
+
+    static boolean isSeal(Location file) {
+        return file.name().startsWith(Committer.ID_FILE)
+                && file.name().substring(Committer.ID_FILE.length()).matches("\\p{XDigit}{32}");
     }
 
     static String untagged(String name) {

@@ -1,6 +1,11 @@
 package io.akkord.storage;
 
+import io.akkord.api.CurrentSession;
+import io.akkord.api.Session;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Location;
@@ -8,12 +13,15 @@ import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +29,9 @@ import java.util.stream.Stream;
  * Commits by replacing one object, the {@link Manifest}, on the condition that nobody else has replaced it. It then
  * deletes the other files that it listed before. Uncommitted parts among these belong to writes that began before this
  * commit, and that therefore can no longer succeed.
+ *
+ * <p>Other programs ignore the manifest. Tasks therefore stage their parts under hidden names, and the commit begins by copying
+ * them to their visible ones.
  */
 record ManifestCommitter(FlatStore store, Location target, OutputFolder output) implements Committer {
     @Override
@@ -44,14 +55,18 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
             throw new FileAlreadyExistsException(
                     target.toString(), null, "is a file; delete it, or write to another directory");
         }
-        if (!output.overwrite() && !files().keySet().stream().allMatch(this::isTry)) {
+        if (!output.overwrite() && !files().keySet().stream().allMatch(this::isLeftOver)) {
             throw Committer.taken(target);
         }
     }
 
     @Override
     public void write(Part part, Store.Bytes bytes) throws IOException {
-        store.write(target.resolve(Manifest.tagged(target, part)), bytes, true);
+        // The commit may run on a node of release 0.3, which looks only for the visible name.
+        boolean stages = !CurrentSession.isBound()
+                || RuntimeSession.of(Session.current()).graphSupports(ClusterFeature.STAGED_PARTS);
+        store.write(
+                target.resolve(stages ? Manifest.staged(target, part) : Manifest.tagged(target, part)), bytes, true);
     }
 
     @Override
@@ -61,10 +76,32 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
         } catch (FileSystemException e) {
             // Another attempt of this commit may have overtaken this one.
             if (!isCommitted(Manifest.read(store, target))) {
+                discardIfOvertaken(parts);
                 throw e;
             }
         }
         cleanUp();
+        seal();
+    }
+
+    /** Other programs would read the copies of a commit that can no longer succeed. */
+    private void discardIfOvertaken(List<Part> parts) throws IOException {
+        // In this order, a change by another attempt of this commit is not taken for a conflict.
+        Map<String, Entry> files = files();
+        Optional<Manifest> current = Manifest.read(store, target);
+        if (!isCommitted(current) && version(current, files).conflictsWith(output.id())) {
+            delete(parts.stream()
+                    .flatMap(part -> Stream.of(Manifest.tagged(target, part), Manifest.staged(target, part)))
+                    .filter(files::containsKey)
+                    .toList());
+        }
+    }
+
+    private void delete(List<String> paths) throws IOException {
+        Concurrently.map(paths, path -> {
+            store.deleteFile(target.resolve(path));
+            return path;
+        });
     }
 
     private void publish(List<Part> parts) throws IOException {
@@ -93,11 +130,13 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private Manifest successor(Optional<Manifest> current, List<Part> parts) throws IOException {
         requireFree();
-        Map<String, Entry> files = files();
-        if (version(current, files).conflictsWith(output.id())) {
-            throw Committer.conflict(target);
+        Set<String> doomed = current.map(Manifest::doomed).orElse(Set.of());
+        Map<String, Entry> files = filesOfBase(current);
+        if (copyStaged(parts, files, without(files.keySet(), doomed))) {
+            files = filesOfBase(current);
         }
-        requireAll(parts, without(files.keySet(), current.map(Manifest::doomed).orElse(Set.of())));
+        Set<String> usable = without(files.keySet(), doomed);
+        requireAll(parts, part -> usable.contains(Manifest.tagged(target, part)));
         Set<String> names =
                 parts.stream().map(part -> Manifest.tagged(target, part)).collect(Collectors.toSet());
         List<String> earlier = current.stream()
@@ -105,6 +144,35 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 .limit(REMEMBERED_COMMITS)
                 .toList();
         return new Manifest(output.id(), names, without(without(files.keySet(), names), Set.of(MARKER)), earlier);
+    }
+
+    /** Lists the files, and fails if another writer has changed them. */
+    private Map<String, Entry> filesOfBase(Optional<Manifest> current) throws IOException {
+        Map<String, Entry> files = files();
+        if (version(current, files).conflictsWith(output.id())) {
+            throw Committer.conflict(target);
+        }
+        return files;
+    }
+
+    /** Returns whether any part still had to be copied. Nothing is copied if one is missing. */
+    private boolean copyStaged(List<Part> parts, Map<String, Entry> files, Set<String> usable) throws IOException {
+        List<Part> staged = parts.stream()
+                .filter(part -> !usable.contains(Manifest.tagged(target, part)))
+                .toList();
+        requireAll(staged, part -> usable.contains(Manifest.staged(target, part)));
+        Concurrently.map(staged, part -> {
+            try {
+                store.copy(
+                        Objects.requireNonNull(files.get(Manifest.staged(target, part))),
+                        target.resolve(Manifest.tagged(target, part)));
+                return part;
+            } catch (FileSystemException e) {
+                // The commit of another writer deletes the staged parts, and servers differ in how they report that.
+                throw version().conflictsWith(output.id()) ? Committer.conflict(target) : e;
+            }
+        });
+        return !staged.isEmpty();
     }
 
     /** Does nothing after a later commit, which has taken over the remaining files. */
@@ -116,15 +184,29 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 || manifest.doomed().isEmpty()) {
             return;
         }
+        List<String> doomed = new ArrayList<>();
         for (String path : new TreeSet<>(manifest.doomed())) {
             if (!isLaterManifest(path, manifest.doomed())) {
-                store.deleteFile(target.resolve(path));
+                doomed.add(path);
             }
         }
+        delete(doomed);
         // The names are free again for whoever adds a file.
         store.replace(
                 marker.orElseThrow(),
                 new Manifest(manifest.id(), manifest.parts(), Set.of(), manifest.earlier()).bytes());
+    }
+
+    private void seal() throws IOException {
+        Entry marker = store.file(marker()).orElse(null);
+        Manifest manifest = marker == null ? null : Manifest.read(store, marker).orElse(null);
+        // If the manifest was replaced before it was read, the seal is of a version that no reader sees again.
+        if (marker != null
+                && manifest != null
+                && manifest.id().equals(output.id())
+                && manifest.doomed().isEmpty()) {
+            store.write(Manifest.seal(marker, manifest.parts()), out -> {}, true);
+        }
     }
 
     /** Whether this is the manifest of a subdirectory that was written again while the clean-up was interrupted. */
@@ -142,9 +224,9 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
         return false;
     }
 
-    private void requireAll(List<Part> parts, Set<String> files) throws IOException {
+    private void requireAll(List<Part> parts, Predicate<Part> exists) throws IOException {
         for (Part part : parts) {
-            if (!files.contains(Manifest.tagged(target, part))) {
+            if (!exists.test(part)) {
                 throw version().conflictsWith(output.id()) ? Committer.conflict(target) : Committer.lost(target, part);
             }
         }
@@ -176,8 +258,9 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 && Manifest.folderOf(target.resolve(path)).isEmpty();
     }
 
-    private boolean isTry(String path) {
-        return Manifest.folderOf(target.resolve(path)).equals(Optional.of(target));
+    private boolean isLeftOver(String path) {
+        Location file = target.resolve(path);
+        return Manifest.folderOf(file).equals(Optional.of(target)) || Manifest.isSeal(file);
     }
 
     private Map<String, Entry> files() throws IOException {

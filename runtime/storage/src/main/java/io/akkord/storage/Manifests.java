@@ -1,5 +1,6 @@
 package io.akkord.storage;
 
+import io.akkord.storage.store.Concurrently;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Location;
@@ -11,12 +12,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The manifests that decide which files of a walk through a bucket are committed. */
 record Manifests(Map<Location, Manifest> byFolder) {
@@ -38,13 +41,35 @@ record Manifests(Map<Location, Manifest> byFolder) {
             }
         }
         outputs.addAll(markers.keySet());
+        outputs.addAll(walk.staging());
         Map<Location, Manifest> manifests = new HashMap<>();
-        for (Location folder : outputs) {
+        for (Entry marker : markers.values()) {
+            sealed(marker, walk)
+                    .ifPresent(manifest -> manifests.put(marker.location().parent(), manifest));
+        }
+        List<Location> unsealed = outputs.stream()
+                .filter(folder -> !manifests.containsKey(folder))
+                .toList();
+        Iterator<Location> folders = unsealed.iterator();
+        for (Optional<Manifest> read : Concurrently.map(unsealed, folder -> {
             Entry marker = markers.get(folder);
-            Optional<Manifest> read = marker == null ? Manifest.read(store, folder) : Manifest.read(store, marker);
+            return marker == null ? Manifest.read(store, folder) : Manifest.read(store, marker);
+        })) {
+            Location folder = folders.next();
             read.ifPresent(manifest -> manifests.put(folder, manifest));
         }
         return new Manifests(manifests);
+    }
+
+    /** Returns what a manifest says, without fetching it, if its seal confirms the files that the walk saw. */
+    private static Optional<Manifest> sealed(Entry marker, Walk walk) {
+        Location folder = marker.location().parent();
+        Set<String> seen = walk.filesBelow(folder).stream()
+                .map(file -> folder.relative(file.location()))
+                .collect(Collectors.toSet());
+        return walk.hasSeenSeal(Manifest.seal(marker, seen))
+                ? Optional.of(new Manifest(marker.version(), seen, Set.of(), List.of()))
+                : Optional.empty();
     }
 
     /** Whether a walk saw exactly those parts of these manifests that its pattern matches. */

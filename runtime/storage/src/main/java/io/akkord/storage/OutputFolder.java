@@ -86,6 +86,7 @@ public record OutputFolder(String url, boolean overwrite, String id) {
     public static OutputFolder open(String url, boolean overwrite) throws IOException {
         OutputFolder folder = new OutputFolder(Storage.absolute(url), overwrite, unique());
         Committer committer = folder.checkedCommitter();
+        committer.recover();
         committer.requireFree();
         FolderVersion base = overwrite ? committer.version() : FolderVersion.EMPTY;
         return new OutputFolder(folder.url, overwrite, base.newWriteId());

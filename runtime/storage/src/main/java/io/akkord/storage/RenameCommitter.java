@@ -24,8 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Commits by renaming a folder. Beside the target lie two hidden ones: that of the tries, and that of the commit, with
- * the {@code new} content and, from the first of two renames on, the {@code old} one, which is deleted last.
+ * Commits by renaming a folder. Beside the target lie two hidden ones: that of the tries, and that of the {@link Swap}, which
+ * is deleted last.
  *
  * <p>Only one writer can move the target away. It then compares what it has moved with the version at which it began, and
  * puts it back if they differ.
@@ -36,10 +36,20 @@ import java.util.regex.Pattern;
 record RenameCommitter(RenamingStore store, Location target, OutputFolder output) implements Committer {
     private static final Retries PUTTING_BACK = new Retries(Duration.ofMinutes(1));
     private static final String TRIES = ".tries";
-    private static final String COMMIT = ".commit";
     private static final String TRASH = ".trash";
-    private static final String ID_FILE = "." + MARKER + ".";
     private static final String EARLIER_FILE = ID_FILE + "after_";
+    private static final int MOST_SWAPS = 3;
+
+    /** Whether this is one of the files that a commit adds to its parts. */
+    static boolean isMarker(Entry entry) {
+        String name = entry.location().name();
+        return name.equals(MARKER) || name.startsWith(ID_FILE);
+    }
+
+    @Override
+    public void recover() throws IOException {
+        Swap.undoAround(store, target);
+    }
 
     @Override
     public FolderVersion version() throws IOException {
@@ -95,7 +105,7 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
     public void commit(List<Part> parts) throws IOException {
         try {
             if (!isCommitted()) {
-                swap(assemble(parts));
+                replaceTarget(assemble(parts));
             }
         } catch (IOException e) {
             // Another try of this commit may have overtaken.
@@ -113,9 +123,11 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
             return;
         }
         if (!exists(old())) {
-            trashCommit();
-            store.delete(beside(TRASH));
+            discard(swap(), swap().folder());
             store.delete(beside(TRIES));
+        } else {
+            // Readers must not take the old content for the present one if the target is ever deleted.
+            discard(swap(), swap().fresh());
         }
         throw conflict();
     }
@@ -131,8 +143,8 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
     }
 
     private Location assemble(List<Part> parts) throws IOException {
-        Location fresh = beside(COMMIT).resolve("new");
-        FolderPermissions.makeStaging(store, target, beside(COMMIT));
+        Location fresh = swap().fresh();
+        FolderPermissions.makeStaging(store, target, swap().folder());
         store.write(fresh.resolve(MARKER), out -> {}, true);
         store.write(fresh.resolve(ID_FILE + output.id()), out -> {}, true);
         List<String> earlier = commits().stream().limit(REMEMBERED_COMMITS).toList();
@@ -157,33 +169,52 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         return fresh;
     }
 
-    private void swap(Location fresh) throws IOException {
-        requireFree();
-        Location old = old();
-        try {
-            if (exists(target)) {
-                requireBase(target);
-                store.rename(target, old);
+    private void replaceTarget(Location fresh) throws IOException {
+        for (int swaps = 1; ; swaps++) {
+            requireFree();
+            boolean isAway = false;
+            try {
+                moveTargetAway();
+                isAway = true;
+                requireBase(old());
+                if (!output.overwrite() && !store.children(old()).isEmpty()) {
+                    throw Committer.taken(target);
+                }
+                store.rename(fresh, target);
+                return;
+            } catch (IOException e) {
+                // A write that began between the two renames has moved the target back.
+                boolean wasUndone = !putBack() && isAway && exists(target) && exists(fresh);
+                if (!wasUndone || swaps == MOST_SWAPS) {
+                    throw e;
+                }
             }
-            requireBase(old);
-            if (!output.overwrite() && !store.children(old).isEmpty()) {
-                throw Committer.taken(target);
-            }
-            store.rename(fresh, target);
-        } catch (IOException e) {
-            putBack();
-            throw e;
         }
     }
 
-    /** Waits for a local file system that has stopped working, as other stores do, because the target would stay missing. */
-    private void putBack() throws IOException {
-        PUTTING_BACK.get(target, () -> {
+    private void moveTargetAway() throws IOException {
+        if (exists(target)) {
+            requireBase(target);
+            store.rename(target, old());
+        } else if (!exists(old())
+                && Swap.displaced(store, target, store.children(target.parent()))
+                        .isPresent()) {
+            throw conflict();
+        }
+    }
+
+    /**
+     * Returns whether the target was away. Waits for a local file system that has stopped working, as other stores do, because
+     * other programs would miss the target.
+     */
+    private boolean putBack() throws IOException {
+        return PUTTING_BACK.get(target, () -> {
             try {
-                if (exists(old()) && !exists(target)) {
+                boolean isAway = exists(old()) && !exists(target);
+                if (isAway) {
                     store.rename(old(), target);
                 }
-                return true;
+                return isAway;
             } catch (FileSystemException e) {
                 // The subclasses are definite answers, such as a missing permission.
                 throw target.isLocal() && e.getClass() == FileSystemException.class
@@ -196,8 +227,7 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     /** Also deletes the files of other writes that can no longer commit. */
     private void cleanUp() throws IOException {
-        trashCommit();
-        store.delete(beside(TRASH));
+        discard(swap(), swap().folder());
         store.delete(beside(TRIES));
         Pattern staging = Pattern.compile(
                 Pattern.quote("." + target.name() + ".") + "(\\p{XDigit}{16})(" + TRIES + "|" + TRASH + ")");
@@ -207,18 +237,35 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
                 if (name.matches() && !version().isBaseOf(name.group(1))) {
                     store.delete(sibling.location());
                 }
+                Swap other = Swap.of(sibling).orElse(null);
+                if (other != null && other.target().equals(target)) {
+                    discardIfOutdated(other);
+                }
             } catch (FileSystemException e) {
                 // Its writer is still adding files, or is another user. Neither concerns this commit.
             }
         }
     }
 
-    /** Takes one step, so that a late attempt of this commit has nowhere to move the target to. */
-    private void trashCommit() throws IOException {
-        if (exists(beside(COMMIT))) {
-            store.delete(beside(TRASH));
-            store.rename(beside(COMMIT), beside(TRASH));
+    /**
+     * The folder of a swap that has not begun stays, because a stalled commit may yet move the target into it. The target is
+     * checked last: while it is this commit, no swap holds the only copy of the data.
+     */
+    private void discardIfOutdated(Swap other) throws IOException {
+        boolean hasBegun = exists(other.old());
+        if (!version().isBaseOf(other.writeId()) && exists(target.resolve(ID_FILE + output.id()))) {
+            discard(other, hasBegun ? other.folder() : other.fresh());
         }
+    }
+
+    /** The folder vanishes in one step, so that no reader and no late attempt of a commit finds a part of it. */
+    private void discard(Swap swap, Location folder) throws IOException {
+        Location trash = swap.beside(TRASH);
+        if (exists(folder)) {
+            store.delete(trash);
+            store.rename(folder, trash);
+        }
+        store.delete(trash);
     }
 
     private boolean isCommitted() throws IOException {
@@ -248,7 +295,11 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
     }
 
     private Location old() {
-        return beside(COMMIT).resolve("old");
+        return swap().old();
+    }
+
+    private Swap swap() {
+        return new Swap(target, output.id());
     }
 
     private boolean exists(Location location) throws IOException {
@@ -256,6 +307,6 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
     }
 
     private Location beside(String ending) {
-        return target.parent().resolve("." + target.name() + "." + output.id() + ending);
+        return swap().beside(ending);
     }
 }

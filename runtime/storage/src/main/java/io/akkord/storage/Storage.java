@@ -347,7 +347,7 @@ public final class Storage {
     }
 
     private Location locate(StoredFile file) throws IOException {
-        return guard.check(Location.of(file.url()));
+        return guard.check(file.entry().location());
     }
 
     Guard guard() {

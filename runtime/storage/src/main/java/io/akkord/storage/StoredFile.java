@@ -33,6 +33,6 @@ public record StoredFile(String url, long size, String version) {
     }
 
     Entry entry() {
-        return Entry.file(Location.of(url), size, version);
+        return Entry.file(Location.of(url), size, version).actual();
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,10 +32,13 @@ final class Walk {
     private final Guard guard;
     private final Folders folders;
     private final TableFormats tables;
+    private final StableTree tree;
     private final List<Glob> globs = new ArrayList<>();
-    private final Map<String, Entry> files = new TreeMap<>();
+    private final NavigableMap<String, Entry> files = new TreeMap<>();
     private final Map<String, Entry> hidden = new TreeMap<>();
     private final Map<Location, Entry> markers = new HashMap<>();
+    private final Set<Location> seals = new HashSet<>();
+    private final Set<Location> staging = new HashSet<>();
     private final Set<Location> partlyListed = new HashSet<>();
     private boolean folderExists;
     private int matches;
@@ -45,6 +49,7 @@ final class Walk {
         this.guard = guard;
         this.folders = new Folders(store);
         this.tables = new TableFormats(store, guard, folders);
+        this.tree = new StableTree(store, guard);
     }
 
     /** Adds the files of the first reading of a pattern without braces that matches anything, and says whether one does. */
@@ -69,6 +74,11 @@ final class Walk {
         return files.values();
     }
 
+    Collection<Entry> filesBelow(Location folder) {
+        // The character after the slash is the zero.
+        return files.subMap(folder.path() + "/", folder.path() + "0").values();
+    }
+
     /** Returns the files and folders that were left out only because their names are hidden. */
     List<Entry> hidden() {
         return hidden.values().stream()
@@ -80,6 +90,15 @@ final class Walk {
     /** Returns the {@code _SUCCESS} files that were seen, by their folders. */
     Map<Location, Entry> markers() {
         return markers;
+    }
+
+    boolean hasSeenSeal(Location seal) {
+        return seals.contains(seal);
+    }
+
+    /** Returns the folders of a bucket in which a write has staged parts. */
+    Set<Location> staging() {
+        return staging;
     }
 
     /** Returns the folders that were listed by a prefix, so that their markers were not seen. */
@@ -99,7 +118,14 @@ final class Walk {
     private Optional<Entry> base(Glob glob) throws IOException {
         Location base = guard.check(glob.base());
         if (!(store instanceof FlatStore flat)) {
-            return store.stat(base);
+            return tree.read(glob, (folder, children) -> {
+                folders.remember(folder, children);
+                // A table is refused before all its partitions are listed.
+                if (glob.matches(folder)) {
+                    tables.children(folder);
+                    tables.requireReadable(folder, base);
+                }
+            });
         }
         if (glob.hasWildcards()) {
             return Optional.of(Entry.folder(base));
@@ -148,12 +174,22 @@ final class Walk {
             if (!isWanted && Glob.isHidden(child.location().name()) && glob.leadsTo(child, true)) {
                 hidden.put(child.location().path(), child);
             }
-            if (!child.isFolder() && child.location().name().equals(Committer.MARKER)) {
-                markers.put(folder, child);
+            if (!child.isFolder() && store instanceof FlatStore) {
+                noteBookkeeping(folder, child);
             }
         }
         skippedFolders += unwanted.size();
         visitSubfolders(glob, wanted, unwanted);
+    }
+
+    private void noteBookkeeping(Location folder, Entry file) {
+        if (file.location().name().equals(Committer.MARKER)) {
+            markers.put(folder, file);
+        } else if (Manifest.isSeal(file.location())) {
+            seals.add(file.location());
+        } else if (Manifest.isStaged(file.location())) {
+            staging.add(folder);
+        }
     }
 
     private void visitSubfolders(Glob glob, List<Location> wanted, List<Location> unwanted) throws IOException {

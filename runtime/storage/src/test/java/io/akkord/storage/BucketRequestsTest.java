@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Location;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.storage.testkit.MockS3.Request;
 import java.io.IOException;
@@ -81,7 +82,7 @@ class BucketRequestsTest {
         write(true, "new");
         bucket.resetCounts();
         assertThat(storage.list(BUCKET + "/lake/sales/")).hasSize(3);
-        assertThat(bucket.requests()).extracting(Request::method).containsExactly("HEAD", "LIST", "GET");
+        assertThat(bucket.requests()).extracting(Request::method).containsExactly("HEAD", "LIST");
         assertThat(contents("lake/sales/{day=1,none}/p*.csv")).containsExactly("new");
         assertThat(storage.find(BUCKET + "/lake/sales/none")).isEmpty();
         assertThatThrownBy(() -> contents("lake/*")).hasMessageContainingAll("s3:ListBucket", "AccessDenied");
@@ -90,6 +91,7 @@ class BucketRequestsTest {
     @Test
     void aCommitBetweenTheListingAndTheManifestIsNoticed() throws IOException {
         write(false, "old");
+        deleteSeals();
         AtomicBoolean isFirst = new AtomicBoolean(true);
         bucket.refuse(
                 request -> {
@@ -230,6 +232,58 @@ class BucketRequestsTest {
         assertThat(Listing.ofRemaining(storage, sales).files()).hasSize(2);
         write(true, "b");
         assertThat(contents("lake/sales")).containsExactly("b", "b", "b");
+    }
+
+    @Test
+    void daysThatWereWrittenOneByOneAreListedWithoutFetchingTheirManifests() throws IOException {
+        for (int day = 0; day < 4; day++) {
+            OutputFolder folder = OutputFolder.open(BUCKET + "/sales/day=" + day, false);
+            OutputFolder.publish(folder, List.of(List.of(folder.write("a.csv", StoreContract.of("a")))));
+        }
+        OutputFolder.open(BUCKET + "/sales/day=1", true).write("a.csv", StoreContract.of("uncommitted"));
+        bucket.resetCounts();
+
+        List<StoredFile> files = storage.list(BUCKET + "/sales");
+
+        assertThat(files).hasSize(4);
+        assertThat(bucket.requests()).extracting(Request::method).containsExactly("HEAD", "LIST");
+        deleteSeals();
+        assertThat(storage.list(BUCKET + "/sales")).as("as releases wrote them").isEqualTo(files);
+    }
+
+    @Test
+    void partsHaveHiddenNamesWithoutExtensionUntilTheirCommit() throws IOException {
+        OutputFolder folder = OutputFolder.open(BUCKET + "/sales", false);
+        folder.write("day=1/a.csv", StoreContract.of("lost try"));
+        Part part = folder.write("day=1/a.csv", StoreContract.of("a"));
+
+        assertThat(bucket.keys()).hasSize(2).allMatch(key -> key.matches("sales/_[^./]*"));
+        assertThatThrownBy(() -> contents("sales")).hasMessageContaining("not committed");
+        OutputFolder.publish(folder, List.of(List.of(part)));
+        assertThat(bucket.keys())
+                .filteredOn(key -> !key.contains("_SUCCESS"))
+                .singleElement()
+                .asString()
+                .matches("sales/day=1/a-.*\\.csv");
+    }
+
+    @Test
+    void aPartThatRelease03WroteUnderItsVisibleNameIsCommitted() throws IOException {
+        OutputFolder folder = OutputFolder.open(BUCKET + "/sales", false);
+        Part visible = new Part("a.csv", "0123456789abcdef");
+        bucket.put("sales/" + Manifest.tagged(Location.of(folder.url()), visible), "a".getBytes(UTF_8));
+
+        OutputFolder.publish(folder, List.of(List.of(visible, folder.write("b.csv", StoreContract.of("b")))));
+
+        assertThat(contents("sales")).containsExactly("a", "b");
+    }
+
+    private void deleteSeals() throws IOException {
+        for (String key : bucket.keys()) {
+            if (key.contains("/._SUCCESS.")) {
+                storage.delete(BUCKET + "/" + key);
+            }
+        }
     }
 
     private static String path(Random random, String choices) {

@@ -7,13 +7,16 @@ import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Permissions;
 import io.akkord.storage.store.RenamingStore;
+import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +32,77 @@ class LocalStoreTest extends OutputContract {
     @Test
     void aCommitThatIsCutOffAtAnyStepShowsOldOrNewAndEndsWhenRepeated() throws IOException {
         cutACommitOffAtEachStep();
+    }
+
+    @Test
+    void aFolderWhoseReplacementWasAbandonedKeepsItsFormerContents() throws IOException {
+        abandonAReplacementBetweenItsRenames();
+    }
+
+    @Test
+    void aCommitGoesOnIfAnotherWriteBeginsBetweenItsRenames() throws IOException {
+        overwrite("/out", "old");
+        Location target = Location.of(root + "/out");
+        OutputFolder folder = OutputFolder.open(target.url(), true);
+        List<OutputFolder> rivals = new ArrayList<>();
+        Store store = observed(new LocalStore(), "rename", () -> {
+            if (rivals.isEmpty() && Files.notExists(target.toPath())) {
+                rivals.add(OutputFolder.open(target.url(), true));
+            }
+        });
+
+        folder.committer(store, target).commit(List.of(folder.write("a.csv", of("new"))));
+
+        assertThatThrownBy(() -> OutputFolder.publish(rivals.get(0), List.of())).hasMessageContaining("another writer");
+        assertThat(contents("/out")).containsExactly("new");
+    }
+
+    @Test
+    void aListingHasOneVersionOfADayWhereverTheTwoRenamesFallBetweenItsRequests() throws IOException {
+        int first = 0;
+        while (isReplacedWhileListed(first, first)) {
+            int second = first + 1;
+            while (second < first + 4 && isReplacedWhileListed(first, second)) {
+                second++;
+            }
+            first++;
+        }
+        assertThat(first).isGreaterThanOrEqualTo(8);
+    }
+
+    /** Returns false if the listing has ended before the second rename. */
+    private boolean isReplacedWhileListed(int firstRename, int secondRename) throws IOException {
+        Path sales = Path.of(newFolder());
+        Path swap = sales.resolve(".day=2.0123456789abcdef.commit");
+        for (Path file : List.of(
+                sales.resolve("day=2/k=1/a.csv"),
+                sales.resolve("day=2/k=2/a.csv"),
+                swap.resolve("new/k=1/b.csv"),
+                swap.resolve("new/k=3/b.csv"),
+                swap.resolve("new/._SUCCESS.0123456789abcdef"))) {
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+        }
+        AtomicInteger requests = new AtomicInteger();
+        Store store = observed(new LocalStore(), "children", () -> {
+            if (requests.get() == firstRename) {
+                Files.move(sales.resolve("day=2"), swap.resolve("old"));
+            }
+            if (requests.getAndIncrement() == secondRename) {
+                Files.move(swap.resolve("new"), sales.resolve("day=2"));
+                storage.delete(swap.toString());
+            }
+        });
+        Walk walk = new Walk(store, storage.guard());
+
+        walk.add(Location.of(sales).resolve("*/*/*.csv"));
+
+        assertThat(walk.files().stream()
+                        .map(file -> Location.of(sales).relative(file.location()))
+                        .toList())
+                .as("renames before the requests %d and %d", firstRename, secondRename)
+                .isIn(List.of("day=2/k=1/a.csv", "day=2/k=2/a.csv"), List.of("day=2/k=1/b.csv", "day=2/k=3/b.csv"));
+        return requests.get() > secondRename;
     }
 
     @Test

@@ -236,12 +236,10 @@ abstract class OutputContract extends StoreContract {
 
             wasCut = isCutOff(folder, parts, steps);
 
-            List<String> seen = contents("/out");
-            if (seen.isEmpty()) {
-                // Between two renames there is no folder, which is an error for readers.
-                assertThatThrownBy(() -> storage.list(root + "/out")).isInstanceOf(NoSuchFileException.class);
-            } else {
-                assertThat(seen).as("after %d steps", steps).isIn(List.of("old", "older"), List.of("a", "b"));
+            for (String pattern : List.of("/out", "", "/**/*.csv", "/{out,none}")) {
+                assertThat(contents(pattern))
+                        .as("%s after %d steps", pattern, steps)
+                        .isIn(List.of("old", "older"), List.of("a", "b"));
             }
             OutputFolder.publish(folder, List.of(parts));
             assertThat(contents("/out")).as("after %d steps", steps).containsExactly("a", "b");
@@ -280,11 +278,14 @@ abstract class OutputContract extends StoreContract {
         });
 
         assertThat(winners).as("after %d steps", steps).hasSize(1).isEqualTo(contents("/out"));
+        assertThat(everything())
+                .as("what other programs read after %d steps", steps)
+                .filteredOn(path -> path.matches(".*/out/.*csv"))
+                .hasSize(1);
         return left.get() < 0;
     }
 
-    private void compete(
-            String name, List<String> winners, OutputFolder folder, List<Part> parts, Runnable beforeChange) {
+    private void compete(String name, List<String> winners, OutputFolder folder, List<Part> parts, Step beforeChange) {
         try {
             commit(folder, parts, beforeChange);
             winners.add(name);
@@ -308,12 +309,49 @@ abstract class OutputContract extends StoreContract {
         }
     }
 
-    private void commit(OutputFolder folder, List<Part> parts, Runnable beforeChange) throws IOException {
+    /** Commits until the target has been moved away, as if the process were killed between the two renames. */
+    void cutOffBetweenRenames(OutputFolder folder, List<Part> parts) throws IOException {
         Location target = Location.of(folder.url());
         Store store = storage.store(target);
-        InvocationHandler observed = (proxy, method, arguments) -> {
-            if (method.getName().matches("write|rename|replace|delete.*")) {
-                beforeChange.run();
+        Store dying = observed(store, "rename", () -> {
+            if (store.stat(target).isEmpty()) {
+                throw new CancellationException();
+            }
+        });
+        assertThatThrownBy(() -> folder.committer(dying, target).commit(parts))
+                .isInstanceOf(CancellationException.class);
+    }
+
+    /** For the stores that rename. */
+    void abandonAReplacementBetweenItsRenames() throws IOException {
+        write("out/day=1/k=1/a.csv", "1");
+        write("out/day=2/k=1/a.csv", "2");
+        OutputFolder abandoned = OutputFolder.open(root + "/out/day=2", true);
+        cutOffBetweenRenames(abandoned, List.of(abandoned.write("a.csv", of("abandoned"))));
+
+        for (String pattern : List.of("/out", "/out/*/*/*.csv", "/out/day={1,2}/k=1", "/out/{day=1,day=2}/k=1/a.csv")) {
+            assertThat(contents(pattern)).as(pattern).containsExactly("1", "2");
+        }
+        Listing listing = Listing.of(storage, root + "/out/day=2");
+        assertThat(listing.files()).extracting(StoredFile::url).containsExactly(root + "/out/day=2/k=1/a.csv");
+        assertThat(listing.warnings()).singleElement().asString().contains("interrupted");
+        assertThatThrownBy(() -> OutputFolder.open(root + "/out/day=2/k=1", false))
+                .isInstanceOf(FileAlreadyExistsException.class);
+        assertThat(storage.names(root + "/out")).contains("day=2");
+        overwrite("/out/day=2", "new");
+        assertThat(everything()).noneMatch(path -> path.contains(abandoned.id() + ".commit"));
+        assertThat(contents("/out")).containsExactly("1", "new");
+    }
+
+    interface Step {
+        void run() throws IOException;
+    }
+
+    /** Returns a store that runs a step before each call of some methods. */
+    static Store observed(Store store, String methods, Step before) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().matches(methods)) {
+                before.run();
             }
             try {
                 return method.invoke(store, arguments);
@@ -321,8 +359,13 @@ abstract class OutputContract extends StoreContract {
                 throw e.getCause();
             }
         };
-        Class<?>[] kinds = store.getClass().getInterfaces();
-        folder.committer((Store) Proxy.newProxyInstance(Store.class.getClassLoader(), kinds, observed), target)
+        return (Store) Proxy.newProxyInstance(
+                Store.class.getClassLoader(), store.getClass().getInterfaces(), handler);
+    }
+
+    private void commit(OutputFolder folder, List<Part> parts, Step beforeChange) throws IOException {
+        Location target = Location.of(folder.url());
+        folder.committer(observed(storage.store(target), "write|copy|rename|replace|delete.*", beforeChange), target)
                 .commit(parts);
     }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 class TableSweepsTest {
@@ -30,6 +31,32 @@ class TableSweepsTest {
         Customers(MockS3 server, String folder) {
             url = MockS3.BUCKET + "/" + folder;
             server.put(folder + "/first.csv", "id\n0\n".getBytes(UTF_8));
+        }
+    }
+
+    /** A table of two days. Each run of a job adds a row to the second, in a new subdirectory. */
+    private static final class Days implements AutoCloseable {
+        final String url;
+        final Runnable cleanUp;
+        final List<Long> confirmed = new ArrayList<>(List.of(-1L, 0L));
+        long lastId;
+
+        Days(String url, Runnable cleanUp) {
+            this.url = url;
+            this.cleanUp = cleanUp;
+        }
+
+        void assertWhole(Session session) {
+            List<Long> expected = List.copyOf(confirmed);
+            assertThat(numbers(Tables.in(session).sql("from '" + url + "/*/*/*.csv'"), "id"))
+                    .as("the rows of both days")
+                    .containsAll(expected)
+                    .doesNotHaveDuplicates();
+        }
+
+        @Override
+        public void close() {
+            cleanUp.run();
         }
     }
 
@@ -85,17 +112,61 @@ class TableSweepsTest {
                                         .overwrite()
                                         .csv(disk.at("sales/day=2")),
                                 (session, disk) -> assertBothDays("the sales at the end", session, disk))
-                        .withReader((session, disk) -> {
-                            try {
-                                assertBothDays("the sales that a reader sees", session, disk);
-                            } catch (TableException e) {
-                                // A reader that the writer overtakes may fail, but must not get a wrong answer.
-                                if (!String.valueOf(e.getMessage()).contains("was changed or deleted")) {
-                                    throw e;
-                                }
-                            }
-                        })
+                        .withReader((session, disk) ->
+                                unlessOvertaken(() -> assertBothDays("the sales that a reader sees", session, disk)))
                         .withMaxRuns(30));
+    }
+
+    /** A reader that a writer overtakes may fail, but must not get a wrong answer. */
+    private static void unlessOvertaken(Runnable reader) {
+        try {
+            reader.run();
+        } catch (TableException e) {
+            if (!String.valueOf(e.getMessage()).contains("was changed or deleted")) {
+                throw e;
+            }
+        }
+    }
+
+    @Test
+    void ofJobsThatAddToOneDayOnADiskNoConfirmedRowIsLostAndNoReaderMissesADay() {
+        KnownFaults.assertExactlyFoundBy("day on a disk", sweepOfDay(() -> {
+            Disk disk = new Disk()
+                    .with("sales/day=1/shop=0/old.csv", "id\n-1\n")
+                    .with("sales/day=2/shop=0/old.csv", "id\n0\n");
+            return new Days(disk.at("sales"), disk::close);
+        }));
+    }
+
+    @Test
+    void ofJobsThatAddToOneDayInABucketNoConfirmedRowIsLostAndNoReaderMissesADay() throws IOException {
+        try (MockS3 server = new MockS3()) {
+            KnownFaults.assertExactlyFoundBy("day in a bucket", sweepOfDay(() -> {
+                String folder = UUID.randomUUID().toString();
+                server.put(folder + "/day=1/shop=0/old.csv", "id\n-1\n".getBytes(UTF_8));
+                server.put(folder + "/day=2/shop=0/old.csv", "id\n0\n".getBytes(UTF_8));
+                return new Days(MockS3.BUCKET + "/" + folder, () -> {});
+            }));
+        }
+    }
+
+    private static Sweep<Days> sweepOfDay(Callable<Days> world) {
+        return Sweep.of(
+                        world::call,
+                        (session, days) -> {
+                            long id = ++days.lastId;
+                            Tables tables = Tables.in(session);
+                            tables.csv(days.url + "/day=2")
+                                    .unionAll(tables.sql("select " + id + "::bigint id, " + id + "::bigint shop"))
+                                    .write()
+                                    .overwrite()
+                                    .partitionBy("shop")
+                                    .csv(days.url + "/day=2");
+                            days.confirmed.add(id);
+                        },
+                        (session, days) -> days.assertWhole(session))
+                .withReader((session, days) -> unlessOvertaken(() -> days.assertWhole(session)))
+                .withMaxRuns(12);
     }
 
     private static void assertBothDays(String what, Session session, Disk disk) {

@@ -39,6 +39,7 @@ public enum ClusterFeature {
     REVISED_LEARNERS(3, "the learning algorithms of release 0.3"),
     ATTRIBUTES(4, "attributes of submissions and statuses"),
     CHECKED_BAG_INPUTS(4, "checking the input of a bag that overwrites it"),
+    STAGED_PARTS(4, "parts in buckets that are hidden until their commit"),
     EXPLICIT_OPTIONS(4, "options that are set to a default of release 0.2"),
     STORE_WAITS(4, "declaring a stored result lost"),
     SCHEDULE_POLICIES(4, "policies, backfills and triggers of schedules"),

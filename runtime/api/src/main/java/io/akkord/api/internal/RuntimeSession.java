@@ -27,6 +27,11 @@ public interface RuntimeSession {
         return true;
     }
 
+    /** Whether the graph of the session's task may use a feature. Unlike {@link #supports}, this asks no coordinator. */
+    default boolean graphSupports(ClusterFeature feature) {
+        return true;
+    }
+
     /**
      * Returns a value that a replay of the session's task gets again. It reaches the journal with the task's next call. A replay also
      * gets an exception of the supplier again, unless that was a time-out or an I/O error. Collections use {@link Recorded}.

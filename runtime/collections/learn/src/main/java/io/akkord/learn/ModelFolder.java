@@ -7,6 +7,7 @@ import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -60,7 +61,17 @@ final class ModelFolder {
             }
             requireReplaceable(same || replace);
         }
-        OutputFolder folder = OutputFolder.open(url, before.isPresent());
+        OutputFolder folder;
+        try {
+            folder = OutputFolder.open(url, before.isPresent());
+        } catch (FileAlreadyExistsException e) {
+            if (find(Description.FILE).isEmpty()) {
+                throw e;
+            }
+            // Opening has restored the model that an interrupted save had moved away.
+            write(model, replace);
+            return;
+        }
         List<OutputFolder.Part> parts =
                 new ArrayList<>(List.of(folder.write(Description.FILE, Storage.Content.of(json))));
         for (Map.Entry<String, byte[]> file : model.files().entrySet()) {
@@ -80,7 +91,7 @@ final class ModelFolder {
 
     /** Replacing deletes the whole folder, so it must hold nothing but the old model. */
     private void requireReplaceable(boolean allowed) throws IOException {
-        Set<String> own = new HashSet<>(Set.of(Description.FILE, "_SUCCESS", ".DS_Store"));
+        Set<String> own = new HashSet<>(Set.of(Description.FILE, "_SUCCESS", "_temporary", ".DS_Store"));
         description().ifPresent(old -> own.addAll(old.files().keySet()));
         if (!allowed) {
             throw new LearnException(url + " holds another model; save to another directory, or replace it");

@@ -524,6 +524,36 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
+     * Returns the same rows in the given number of partitions, in unspecified order. A write makes one file of each
+     * partition that has rows.
+     *
+     * <p>Without columns, the partitions get about equal numbers of rows. With columns, rows that are equal in them lie
+     * in the same partition. A missing column is reported when the query is planned.
+     *
+     * <pre>{@code
+     * Tables.in(akkord).csv("sales.csv").repartition(4).write().parquet("four-files");
+     * }</pre>
+     *
+     * @param partitions the number of partitions, from 1 to 1,024
+     * @param columns the key columns, if any
+     * @throws IllegalArgumentException if the number is out of range
+     */
+    public Table repartition(int partitions, String... columns) {
+        return Layouts.repartitioned(this, partitions, columns);
+    }
+
+    /**
+     * Returns the same rows such that those which are equal in the given columns lie in the same partition, in
+     * unspecified order. The size of the table decides the number of partitions, and NULL counts as one value.
+     *
+     * @param columns the key columns; a missing one is reported when the query is planned
+     * @throws IllegalArgumentException if no column is given
+     */
+    public Table repartition(String... columns) {
+        return Layouts.repartitioned(this, columns);
+    }
+
+    /**
      * Returns summary statistics with one row per column of this table. The result has the columns {@code column},
      * {@code type}, {@code count}, {@code nulls}, {@code min} and {@code max}, plus {@code mean} and {@code stddev},
      * which apply to numeric columns.

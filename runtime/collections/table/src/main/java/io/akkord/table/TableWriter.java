@@ -142,7 +142,8 @@ public final class TableWriter {
      * partitioned.
      *
      * <p>When Akkord reads the directory, it restores the partition columns from the paths. Each distinct combination
-     * of values needs at least one file, so choose columns with few distinct values.
+     * of values needs at least one file, so choose columns with few distinct values. The rows are shuffled so that a
+     * combination gets several files only if it is large, unless the last transformation was {@code repartition}.
      *
      * @param columns the partition columns, outermost directory first, replacing those of an earlier call
      * @throws TableException if a column is listed twice; a missing column is reported when the table is written
@@ -369,13 +370,14 @@ public final class TableWriter {
 
     private Query plan(OutputFormat format) {
         if (!options.escapesFormulas()) {
-            return table.plan();
+            return Layouts.planPartitionedWrite(table, options.partitionColumns());
         }
         if (!OutputFile.isCsv(format)) {
             throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for " + format);
         }
-        return table.select(table.schema().stream().map(this::withoutFormulas).toList(), "", ColumnUse.LISTED)
-                .plan();
+        return Layouts.planPartitionedWrite(
+                table.select(table.schema().stream().map(this::withoutFormulas).toList(), "", ColumnUse.LISTED),
+                options.partitionColumns());
     }
 
     private Expr withoutFormulas(Column column) {

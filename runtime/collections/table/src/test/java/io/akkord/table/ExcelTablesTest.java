@@ -111,6 +111,21 @@ class ExcelTablesTest extends WithTables {
     }
 
     @Test
+    void aSecondTableBelowAnEmptyRowIsNotReadAsRowsOfTheFirst() throws IOException {
+        String toTheRight = book("kind|notes|cost", "tea|slow|5-7", "", "", "||item|speed|price", "||tea|slow|5");
+        String withYears = book("kind|n", "tea|1", "", "||2023|2024", "||5|7");
+        String inTheSameColumns = book("kind|cost", "tea|low", "", "item|price", "tea|5");
+
+        assertUnread(toTheRight, "row 5", "another table", "stop_at_empty");
+        assertUnread(withYears, "row 4", "another table");
+        assertUnread(inTheSameColumns, "row 4", "another table");
+        assertThat(lines(tables.excel(toTheRight, EXCEL.stopAtEmpty(true)))).containsExactly("tea slow 5-7");
+        assertThat(tables.excel(book("kind|n", "tea|1", "", "jam|2|call Bob", "rum|3"))
+                        .count())
+                .isEqualTo(3);
+    }
+
+    @Test
     void formulasGiveTheirSavedResultsAndErrorsAreNamed() throws IOException {
         String file = book(
                 "id|n", "1|<c><f>1+1</f><v>2</v></c>", "2|#N/A", "3|<c t='str'><f>T(1)</f><v></v></c>", "4|#DIV/0!");

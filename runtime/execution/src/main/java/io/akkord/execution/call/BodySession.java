@@ -374,6 +374,11 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
+    public boolean graphSupports(ClusterFeature feature) {
+        return feature.isIn(own.clusterVersion());
+    }
+
+    @Override
     public <T> T recorded(String kind, Supplier<T> fresh) {
         return ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(own.clusterVersion())
                 ? observations.draw(kind, fresh)

@@ -41,7 +41,7 @@ public final class MockS3 implements AutoCloseable {
     /**
      * A request that has arrived.
      *
-     * @param method that of HTTP, or {@code LIST}
+     * @param method that of HTTP, {@code LIST} or {@code COPY}
      * @param key of a listing, its prefix
      * @param accessKey the id of the key that signed it, or empty
      */
@@ -85,6 +85,11 @@ public final class MockS3 implements AutoCloseable {
     /** Stores an object without a request. */
     public void put(String key, byte[] bytes) {
         objects.put(key, new Stored(bytes, "\"" + UUID.randomUUID() + "\""));
+    }
+
+    /** Returns the keys of all objects in order, without a request. */
+    public List<String> keys() {
+        return List.copyOf(objects.keySet());
     }
 
     public void delayEachRequest(Duration time) {
@@ -162,8 +167,9 @@ public final class MockS3 implements AutoCloseable {
             query.put(sides[0], sides.length == 2 ? URLDecoder.decode(sides[1], UTF_8) : "");
         }
         boolean lists = query.containsKey("list-type");
+        boolean copies = !header(exchange, "x-amz-copy-source").isEmpty();
         Request request = new Request(
-                lists ? "LIST" : exchange.getRequestMethod(),
+                lists ? "LIST" : copies ? "COPY" : exchange.getRequestMethod(),
                 lists
                         ? query.getOrDefault("prefix", "")
                         : exchange.getRequestURI().getPath().replaceFirst("^/[^/]*/?", ""),
@@ -173,6 +179,7 @@ public final class MockS3 implements AutoCloseable {
         return refusal.apply(request).orElseGet(() -> switch (request.method()) {
             case "LIST" -> list(request, query);
             case "GET", "HEAD" -> read(request, exchange);
+            case "COPY" -> copy(header(exchange, "x-amz-copy-source"), request.key());
             case "PUT" -> write(
                     request.key(), body, ignoresConditions || header(exchange, "If-None-Match").isEmpty(), header(exchange, "If-Match"));
             case "DELETE" -> {
@@ -192,6 +199,16 @@ public final class MockS3 implements AutoCloseable {
         }
         put(key, bytes);
         return new Answer(200, new byte[0]);
+    }
+
+    private Answer copy(String source, String key) {
+        Stored stored =
+                objects.get(URLDecoder.decode(source.replace("+", "%2B"), UTF_8).replaceFirst("^/?[^/]*/", ""));
+        if (stored == null) {
+            return Answer.error(404, "NoSuchKey");
+        }
+        put(key, stored.bytes());
+        return new Answer(200, xml("CopyObjectResult", "").getBytes(UTF_8));
     }
 
     private Answer read(Request request, HttpExchange exchange) {

@@ -218,6 +218,10 @@ final class Bucket {
         });
     }
 
+    void copy(Entry file, Location to) throws IOException {
+        await(operators().plain.copy(key(file.location()), key(to)), writing(to), timeFor(file.size()));
+    }
+
     void delete(Location file) throws IOException {
         await(operators().plain.delete(key(file)), deleting(file), timeout);
     }

@@ -27,6 +27,9 @@ public interface FlatStore extends Store {
      */
     boolean replace(Entry seen, byte[] bytes) throws IOException;
 
+    /** Copies a file that never changes, within the server if that is possible. */
+    void copy(Entry file, Location to) throws IOException;
+
     /** Leaves what lies below its name. */
     void deleteFile(Location file) throws IOException;
 }

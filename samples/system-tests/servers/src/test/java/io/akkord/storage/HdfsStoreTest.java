@@ -18,6 +18,11 @@ class HdfsStoreTest extends ServerContract {
 
     /** HDFS is slow to start again. In every build, {@code S3StoreTest} runs this part of the contract. */
     @Test
+    void aFolderWhoseReplacementWasAbandonedKeepsItsFormerContents() throws IOException {
+        abandonAReplacementBetweenItsRenames();
+    }
+
+    @Test
     @Tag("release")
     @Override
     void aServerThatIsDeadIsNamedAndOneThatComesBackIsWaitedFor() throws Exception {

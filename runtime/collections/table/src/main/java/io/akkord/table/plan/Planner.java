@@ -66,6 +66,7 @@ public final class Planner {
     private final Dialect dialect;
     private final Stages stages;
     private final StandIns standIns = new StandIns();
+    private final TextOrder textOrder = new TextOrder(standIns);
     private final Scans scans;
     private final Map<Integer, StoredTable> stored = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
@@ -221,14 +222,19 @@ public final class Planner {
     private StoredTable eachPartition(Definition.EachPartition each) throws SQLException {
         Text input = text(each.input());
         List<Column> given = workspace.describe(withStandIns(input));
+        Optional<Layout> layout = Layout.of(each.sql());
         List<Column> made = workspace.describe(Sql.with(List.of(Sql.inline("input", Sql.empty(given))), each.sql()));
-        return distribute(
+        StoredTable result = distribute(
                 input,
                 given,
                 rows -> stages.store(
-                        new Verbatim(stages.fields())
-                                .onEachPartition(each.sql(), made, Verbatim.Named.of("input", given, rows)),
+                        layout.isPresent()
+                                ? layout.get().apply(rows, given, stages)
+                                : new Verbatim(stages.fields())
+                                        .onEachPartition(each.sql(), made, Verbatim.Named.of("input", given, rows)),
                         made));
+        textOrder.passOn(given, result);
+        return result;
     }
 
     /** @param end makes a stage of the last fragment */
@@ -236,6 +242,7 @@ public final class Planner {
         int before = stages.all().size();
         try {
             JsonNode plan = enginePlan(text);
+            textOrder.check(plan, text.tables().values().stream());
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
             StoredTable result =
                     end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));

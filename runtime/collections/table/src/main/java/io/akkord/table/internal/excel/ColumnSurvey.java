@@ -62,6 +62,10 @@ final class ColumnSurvey {
         return !examples.isEmpty() && !examples.containsKey(Cell.Kind.TEXT);
     }
 
+    boolean hasOnlyText() {
+        return examples.keySet().equals(Set.of(Cell.Kind.TEXT));
+    }
+
     CellType choose(String name, ExcelSettings settings, List<String> guesses) {
         String column = "column " + ColumnNames.quoted(name);
         Optional<CellType> given = settings.givenType(name);

@@ -30,6 +30,9 @@ final class SheetSurvey {
     private final Map<Integer, String> header = new HashMap<>();
     private List<Cell> lastRow = List.of();
     private List<Cell> lastButNotes = List.of();
+    /** The last row, if it follows an empty row and has only text, so that it may name the columns of another table. */
+    private List<Cell> possibleHeader = List.of();
+
     private int notes;
     private int firstRow = CellRange.OPEN;
     private long rows;
@@ -175,9 +178,14 @@ final class SheetSurvey {
 
     private void add(List<Cell> row) {
         int number = row.get(0).row();
-        if (rows > 0 && number > lastRow.get(0).row() + 1) {
+        if (!possibleHeader.isEmpty() && row.stream().anyMatch(this::isFirstValueBelowText)) {
+            askWhereTableEnds(possibleHeader);
+        }
+        boolean followsGap = rows > 0 && number > lastRow.get(0).row() + 1;
+        if (followsGap) {
             passGap(row);
         }
+        possibleHeader = followsGap && row.size() > 1 && SheetHead.isAllText(row) ? row : List.of();
         for (Cell cell : row) {
             column(cell.column()).add(cell, place);
         }
@@ -192,24 +200,47 @@ final class SheetSurvey {
     }
 
     private void passGap(List<Cell> below) {
-        boolean isUnlikeData = (below.size() == 1 && columns.size() > 1)
+        boolean isUnlikeData = isOutOfLine(below)
+                || (below.size() == 1 && columns.size() > 1)
                 || (SheetHead.isAllText(below)
                         && below.stream()
                                 .anyMatch(cell -> !cell.isMissing()
                                         && column(cell.column()).hasValuesButNoText()));
-        if (isUnlikeData
-                && settings.stopsAtEmpty().isEmpty()
-                && settings.range().lastRow() == CellRange.OPEN) {
-            throw question(
-                    below,
-                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends"
-                            + " the table at its first empty row, stop_at_empty = false continues reading");
+        if (isUnlikeData) {
+            askWhereTableEnds(below);
         }
         if (!hasGap) {
             guesses.add("empty rows are left out (" + place + ", row "
                     + (lastRow.get(0).row() + 1) + "); stop_at_empty = true ends the table there");
         }
         hasGap = true;
+    }
+
+    /** Whether a row lies in other columns than the table. One remark beside a row that begins like the others does not count. */
+    private boolean isOutOfLine(List<Cell> row) {
+        long outside = row.stream()
+                .filter(cell -> cell.column() < columns.firstKey() || cell.column() > columns.lastKey())
+                .count();
+        return outside > 1 || (outside == 1 && row.get(0).column() != columns.firstKey());
+    }
+
+    private boolean isFirstValueBelowText(Cell cell) {
+        ColumnSurvey above = columns.get(cell.column());
+        return !cell.isText()
+                && !cell.isMissing()
+                && !cell.isFaulty()
+                && above != null
+                && above.hasOnlyText()
+                && possibleHeader.stream().anyMatch(name -> name.column() == cell.column());
+    }
+
+    private void askWhereTableEnds(List<Cell> below) {
+        if (settings.stopsAtEmpty().isEmpty() && settings.range().lastRow() == CellRange.OPEN) {
+            throw question(
+                    below,
+                    "follows an empty row, and may be a note or another table; stop_at_empty = true ends"
+                            + " the table at its first empty row, stop_at_empty = false continues reading");
+        }
     }
 
     private void requireNoTotals() {

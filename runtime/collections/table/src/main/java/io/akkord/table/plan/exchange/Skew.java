@@ -19,7 +19,7 @@ record Skew(StageSizes left, StageSizes right, Join join) {
     private static final double SLACK = 1.1;
 
     /** A split bucket has an edge from each writer, and all of them must fit into what one task may add to its graph. */
-    private static final int MOST_EDGES = 50_000;
+    static final int MOST_EDGES = 50_000;
 
     /** The slices that the tasks read of each side. */
     record Tasks(List<Slice> left, List<Slice> right) {}

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /** The stages of a plan so far. A fragment ends as one, and others begin by reading that. */
 public final class Stages {
-    private static final int MOST_BUCKETS = 1024;
+    public static final int MOST_BUCKETS = 1024;
 
     /** Estimates err: an exchange has at most so many times fewer readers than writers. */
     private static final int MOST_NARROWING = 16;

@@ -19,6 +19,7 @@ record ColumnChunk(Struct metadata, Range data, long plainBytes, long decodedByt
 
     private static final int TYPE = 1;
     private static final int CODEC = 4;
+    private static final int NUM_VALUES = 5;
     private static final int TOTAL_UNCOMPRESSED_SIZE = 6;
     private static final int TOTAL_COMPRESSED_SIZE = 7;
     private static final int DATA_PAGE_OFFSET = 9;
@@ -27,6 +28,7 @@ record ColumnChunk(Struct metadata, Range data, long plainBytes, long decodedByt
     private static final int BLOOM_FILTER_OFFSET = 14;
     private static final int BLOOM_FILTER_LENGTH = 15;
 
+    private static final int NULL_COUNT = 3;
     private static final int DISTINCT_COUNT = 4;
     private static final int MAX_VALUE = 5;
     private static final int MIN_VALUE = 6;
@@ -63,6 +65,14 @@ record ColumnChunk(Struct metadata, Range data, long plainBytes, long decodedByt
                         .orElse((pages - start) / ENTRY_BYTES),
                 bounds.flatMap(known -> whole(known, MIN_VALUE)).orElse(Long.MIN_VALUE),
                 bounds.flatMap(known -> whole(known, MAX_VALUE)).orElse(Long.MAX_VALUE));
+    }
+
+    /** Whether its statistics say that it holds only nulls and empty lists. */
+    boolean hasNoValues() {
+        return statistics()
+                .filter(known -> known.has(NULL_COUNT) && !known.has(MIN_VALUE))
+                .filter(known -> known.i64(NULL_COUNT) == metadata.i64(NUM_VALUES))
+                .isPresent();
     }
 
     boolean isBrotli() {

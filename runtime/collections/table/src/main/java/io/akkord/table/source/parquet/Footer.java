@@ -12,11 +12,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +72,16 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
 
     boolean hasBrotli() {
         return rowGroups.stream().flatMap(group -> group.chunks.stream()).anyMatch(ColumnChunk::isBrotli);
+    }
+
+    /** Returns the numbers of the leaves that are known to have no value in any row. */
+    BitSet leavesWithoutValues() {
+        BitSet leaves = new BitSet();
+        IntStream.range(0, root.endLeaf())
+                .filter(leaf -> rowGroups.stream()
+                        .allMatch(group -> group.chunks.get(leaf).hasNoValues()))
+                .forEach(leaves::set);
+        return leaves;
     }
 
     /** Files for which this is equal have the same columns. */

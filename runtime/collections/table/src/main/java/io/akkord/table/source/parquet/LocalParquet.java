@@ -2,9 +2,9 @@ package io.akkord.table.source.parquet;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.thrift.StructBuilder;
 import java.io.ByteArrayInputStream;

@@ -2,12 +2,12 @@ package io.akkord.table.source.parquet;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import java.io.IOException;
 import java.nio.file.Path;

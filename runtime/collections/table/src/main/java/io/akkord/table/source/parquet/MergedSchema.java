@@ -12,24 +12,56 @@ import io.akkord.table.value.SqlType;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Merges the columns of Parquet files by name. Where their types have drifted, a column gets the type that DuckDB would give it. */
+/**
+ * Merges the columns of Parquet files by name. Where their types have drifted, a column gets the type that DuckDB would give it.
+ * Only files in which a column has values count for its type. If the types are unrelated, that of the first file stays, and the
+ * other files fail the queries that read the column from them.
+ */
 final class MergedSchema {
-    /** @param positions for each column of the files, which one of the table it is */
-    record FileSchema(int number, List<StoredField> fields, List<Integer> positions) {}
+    /**
+     * @param number is equal for files that declare the same columns
+     * @param positions for each column of the files, which one of the table it is
+     * @param refusals the errors for columns that cannot be read from these files, by their positions in the table
+     */
+    record FileSchema(int number, List<StoredField> fields, List<Integer> positions, Map<Integer, String> refusals) {}
+
+    private record Declaration(int number, List<StoredField> fields) {}
+
+    /** All that decides what a file contributes to the types. */
+    private record Shape(int declaration, BitSet leavesWithoutValues, boolean hasRows) {
+        SqlType typeOf(StoredField field) {
+            return hasRows ? field.typeOfValues(leavesWithoutValues) : DriftedTypes.NO_TYPE;
+        }
+    }
 
     private final Workspace workspace;
     private final ParquetSettings settings;
     private final boolean unionByName;
-    private final Map<List<Object>, FileSchema> schemas = new HashMap<>();
+    private final Map<List<Object>, Declaration> declarations = new HashMap<>();
+    private final Map<Shape, FileSchema> schemas = new HashMap<>();
     private final Map<String, Integer> positions = new HashMap<>();
     private final List<Typed> merged = new ArrayList<>();
+
+    /** For each column, the types that the files declare. They serve where no file has a value. */
+    private final List<Set<SqlType>> declared = new ArrayList<>();
+
     private final DriftedTypes types;
     private final Map<String, Integer> durationScales = new HashMap<>();
+    private final Map<Integer, String> firstRefusals = new TreeMap<>();
+    private @Nullable StoredFile firstFile;
     private boolean hasDrifted;
 
     MergedSchema(Workspace workspace, ParquetSettings settings, boolean unionByName) {
@@ -41,10 +73,17 @@ final class MergedSchema {
 
     FileSchema add(StoredFile file, Footer footer) throws IOException, SQLException {
         List<Object> key = footer.schemaKey();
-        FileSchema schema = schemas.get(key);
+        Declaration declaration = declarations.get(key);
+        if (declaration == null) {
+            declaration = new Declaration(
+                    declarations.size(), StoredField.describe(workspace, file, footer, settings.decoding()));
+            declarations.put(key, declaration);
+        }
+        Shape shape = new Shape(declaration.number, footer.leavesWithoutValues(), footer.rows() > 0);
+        FileSchema schema = schemas.get(shape);
         if (schema == null) {
-            schema = match(file, StoredField.describe(workspace, file, footer, settings.decoding()));
-            schemas.put(key, schema);
+            schema = match(file, declaration.fields, shape);
+            schemas.put(shape, schema);
         }
         return schema;
     }
@@ -60,13 +99,7 @@ final class MergedSchema {
             String given = settings.types().get(ColumnNames.key(column.name()));
             fields.add(
                     given == null
-                            ? TableField.of(
-                                    column.name(),
-                                    column.type()
-                                            .withScalars(type -> type.equals(DriftedTypes.NO_TYPE)
-                                                    ? SqlType.scalar("INTEGER")
-                                                    : type),
-                                    TableField.Reading.EXACT)
+                            ? TableField.of(column.name(), typeAt(fields.size()), TableField.Reading.EXACT)
                             // A parameter keeps the user's text from being run as SQL.
                             : TableField.of(
                                     column.name(),
@@ -90,49 +123,81 @@ final class MergedSchema {
     }
 
     List<String> guesses() {
-        return types.guesses();
+        return Stream.concat(types.guesses().stream(), firstRefusals.values().stream())
+                .toList();
     }
 
     /** Whether a plain cast gives each column of each file its type, exactly. */
     boolean needsOnlyCasts() {
+        List<SqlType> wanted =
+                IntStream.range(0, merged.size()).mapToObj(this::typeAt).toList();
         return settings.equals(ParquetSettings.of(GivenOptions.none()))
-                && schemas.values().stream().allMatch(schema -> IntStream.range(0, schema.fields.size())
-                        .allMatch(i -> {
-                            StoredField field = schema.fields.get(i);
-                            return field.type().equals(field.meantType())
-                                    && DriftedTypes.holds(
-                                            merged.get(schema.positions.get(i)).type(), field.type());
-                        }));
+                && firstRefusals.isEmpty()
+                && schemas.entrySet().stream().allMatch(file -> needsOnlyCasts(file.getKey(), file.getValue(), wanted));
+    }
+
+    private static boolean needsOnlyCasts(Shape shape, FileSchema schema, List<SqlType> wanted) {
+        return IntStream.range(0, schema.fields.size()).allMatch(i -> {
+            StoredField field = schema.fields.get(i);
+            return field.type().equals(field.meantType())
+                    && (shape.typeOf(field).equals(DriftedTypes.NO_TYPE)
+                            || DriftedTypes.holds(wanted.get(schema.positions.get(i)), field.type()));
+        });
+    }
+
+    /** Text comes last among the declared types, because readers of CSV choose it for a column of which they know nothing. */
+    private SqlType typeAt(int position) {
+        return declared.get(position).stream()
+                .sorted(Comparator.comparing(SqlType.VARCHAR::equals))
+                .reduce(merged.get(position).type(), DriftedTypes::filled)
+                .withScalars(type -> type.equals(DriftedTypes.NO_TYPE) ? SqlType.scalar("INTEGER") : type);
     }
 
     private List<String> names() {
         return merged.stream().map(Typed::name).toList();
     }
 
-    private FileSchema match(StoredFile file, List<StoredField> fields) throws SQLException {
-        if (!merged.isEmpty() && !unionByName) {
+    private FileSchema match(StoredFile file, List<StoredField> fields, Shape shape) throws SQLException {
+        if (firstFile == null) {
+            firstFile = file;
+        } else if (!unionByName) {
             ColumnNames.requireSame(
-                    merged.get(0).file(),
+                    firstFile,
                     names(),
                     file,
                     fields.stream().map(StoredField::name).toList());
         }
         List<Integer> matched = new ArrayList<>();
+        Map<Integer, String> refusals = new HashMap<>();
         for (StoredField field : fields) {
             String key = ColumnNames.key(field.name());
             int position = positions.computeIfAbsent(key, any -> merged.size());
-            Typed own = new Typed(field.name(), field.meantType(), file);
-            hasDrifted |= own.type().toString().contains(DriftedTypes.NO_TYPE.text())
-                    || (position < merged.size() && !merged.get(position).type().equals(own.type()));
-            field.durationScale().ifPresent(scale -> requireOneUnit(key, scale, file));
             if (position == merged.size()) {
-                merged.add(own);
-            } else if (!settings.types().containsKey(key)) {
-                merged.set(position, types.merge(merged.get(position), own));
+                merged.add(new Typed(field.name(), DriftedTypes.NO_TYPE, file));
+                declared.add(new LinkedHashSet<>());
+            }
+            declared.get(position).add(field.meantType());
+            field.durationScale().ifPresent(scale -> requireOneUnit(key, scale, file));
+            Typed own = new Typed(field.name(), shape.typeOf(field), file);
+            SqlType known = merged.get(position).type();
+            hasDrifted |= field.meantType().toString().contains(DriftedTypes.NO_TYPE.text())
+                    || !DriftedTypes.filled(known, own.type()).equals(DriftedTypes.filled(own.type(), known));
+            if (!settings.types().containsKey(key)) {
+                merge(position, own).ifPresent(refusal -> refusals.put(position, refusal));
             }
             matched.add(position);
         }
-        return new FileSchema(schemas.size(), fields, List.copyOf(matched));
+        refusals.forEach(firstRefusals::putIfAbsent);
+        return new FileSchema(shape.declaration, fields, List.copyOf(matched), Map.copyOf(refusals));
+    }
+
+    /** Returns the error for readers of a column whose type does not fit. */
+    private Optional<String> merge(int position, Typed own) throws SQLException {
+        Optional<String> refusal = types.refusal(merged.get(position), own);
+        if (refusal.isEmpty()) {
+            merged.set(position, types.merge(merged.get(position), own));
+        }
+        return refusal;
     }
 
     /** A duration that is cast to a number gives the stored count. */

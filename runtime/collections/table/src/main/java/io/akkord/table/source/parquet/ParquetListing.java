@@ -2,6 +2,7 @@ package io.akkord.table.source.parquet;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.internal.scan.PrunableSource;
@@ -10,7 +11,6 @@ import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
-import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PathColumns;
@@ -58,7 +58,8 @@ final class ParquetListing implements PrunableSource {
         this.partitionBytes = partitionBytes;
         this.decoding = settings.decoding();
         this.schema = new MergedSchema(workspace, settings, set.unionByName());
-        ListedFiles listed = set.list(storage);
+        ListedFiles listed =
+                set.list(storage).withoutPlaceholders(file -> footer(file).rows() > 0);
         this.files = listed.files();
         if (set.unionByName()) {
             readAllSchemas();

@@ -2,6 +2,7 @@ package io.akkord.table.source.parquet;
 
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.schema.Column;
@@ -105,11 +106,14 @@ final class ParquetSurvey {
                 cut.isWholeFile,
                 cut.schema.number(),
                 cut.schema.positions().equals(all) ? List.of() : cut.schema.positions());
-        return PartitionPacking.packFiles(cuts, Cut::bytes, partitionBytes).stream()
+        return withEqualRefusals().stream()
+                .flatMap(alike -> PartitionPacking.packFiles(alike, Cut::bytes, partitionBytes).stream())
                 .<Partition>map(group -> isPlain
                         ? new ParquetPartition(group.stream().map(run).toList())
                         : new MappedParquet(
-                                fields,
+                                group.isEmpty()
+                                        ? fields
+                                        : refusing(fields, group.get(0).schema.refusals()),
                                 decoding,
                                 Selection.ALL,
                                 group.stream()
@@ -118,5 +122,30 @@ final class ParquetSurvey {
                                         .toList(),
                                 List.of()))
                 .toList();
+    }
+
+    /** Returns at least one run of adjacent cuts. The files of a partition share their fields, and so must refuse the same. */
+    private List<List<Cut>> withEqualRefusals() {
+        List<List<Cut>> runs = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i < cuts.size(); i++) {
+            if (!cuts.get(i).schema.refusals().equals(cuts.get(start).schema.refusals())) {
+                runs.add(cuts.subList(start, i));
+                start = i;
+            }
+        }
+        runs.add(cuts.subList(start, cuts.size()));
+        return runs;
+    }
+
+    /** A field without a stored name is computed from its fallback, and so fails only when a query needs one of its values. */
+    private static List<TableField> refusing(List<TableField> fields, Map<Integer, String> refusals) {
+        List<TableField> own = new ArrayList<>(fields);
+        refusals.forEach((position, refusal) -> own.set(
+                position,
+                fields.get(position)
+                        .storedAs(TableField.NO_ID, List.of())
+                        .withFallback("error(" + Sql.text(refusal) + ")")));
+        return List.copyOf(own);
     }
 }

@@ -4,6 +4,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.file.DriftedTypes;
 import io.akkord.table.value.SqlType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,6 +88,23 @@ record StoredField(
             return SqlType.scalar(WideDecimals.type(node.precision(), node.scale()));
         }
         return durationScale.isPresent() ? SqlType.scalar("INTERVAL") : type;
+    }
+
+    /** Returns the {@link #meantType}, with {@link DriftedTypes#NO_TYPE} for the parts that have no value. */
+    SqlType typeOfValues(BitSet leavesWithoutValues) {
+        if (children.isEmpty()) {
+            return leavesWithoutValues.nextClearBit(node.leaf()) >= node.endLeaf()
+                            && node.children().isEmpty()
+                    ? DriftedTypes.NO_TYPE
+                    : meantType();
+        }
+        return new SqlType(
+                type.kind(),
+                type.text(),
+                type.names(),
+                children.stream()
+                        .map(child -> child.typeOfValues(leavesWithoutValues))
+                        .toList());
     }
 
     /** Returns the position of the stored field that has a table's field, or -1. */

@@ -2,7 +2,7 @@ package io.akkord.table.source.text;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.source.file.Concurrently;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import java.io.IOException;
 import java.nio.charset.Charset;

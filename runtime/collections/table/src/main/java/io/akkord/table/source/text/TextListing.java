@@ -1,6 +1,9 @@
 package io.akkord.table.source.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.akkord.storage.Compression;
+import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
@@ -14,7 +17,9 @@ import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
 import io.akkord.table.source.file.Piece;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +41,8 @@ public final class TextListing {
     }
 
     public TableSource.Listing list(Sampler sampler, long partitionBytes) throws IOException, SQLException {
-        ListedFiles listed = set.list(Storage.guarded()).where(file -> file.size() > 0);
+        ListedFiles listed =
+                set.list(Storage.guarded()).where(file -> file.size() > 0).withoutPlaceholders(this::hasRows);
         List<StoredFile> files = listed.files();
         FileSample sample = new FileSample(settings, sampler);
         boolean isComplete = sample.read(files, sampledFiles(files));
@@ -71,6 +77,17 @@ public final class TextListing {
                         .stream()
                         .map(group -> partition(guess.format(), group))
                         .toList());
+    }
+
+    /** A single line may also be a row, unless it is the header of a CSV part that Akkord has written. */
+    private boolean hasRows(StoredFile file) throws IOException {
+        if (!OutputFolder.untagged(file.name()).equals("part-000000.csv")) {
+            return true;
+        }
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(new TextFile(file, settings.encoding()).open(), UTF_8))) {
+            return lines.readLine() != null && lines.read() >= 0;
+        }
     }
 
     private int sampledFiles(List<StoredFile> files) {

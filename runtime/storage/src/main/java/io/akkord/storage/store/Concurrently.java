@@ -1,4 +1,4 @@
-package io.akkord.table.source.file;
+package io.akkord.storage.store;
 
 import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class Concurrently {
             return results;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("The task was interrupted while it read files");
+            throw new InterruptedIOException("The task was interrupted while it waited for a store");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failure) {
                 throw failure;
@@ -66,7 +66,7 @@ public final class Concurrently {
             };
         }
         return Executors.newFixedThreadPool(REQUESTS, work -> {
-            Thread thread = new Thread(work, "akkord-table-request");
+            Thread thread = new Thread(work, "akkord-storage-request");
             thread.setDaemon(true);
             return thread;
         });

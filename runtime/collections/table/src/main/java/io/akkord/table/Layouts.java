@@ -1,0 +1,58 @@
+package io.akkord.table;
+
+import io.akkord.api.CurrentSession;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.internal.Recorded;
+import io.akkord.table.plan.Layout;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.query.Query;
+import io.akkord.table.query.Relation;
+import io.akkord.table.value.Names;
+import java.util.List;
+
+/** Makes tables that have the same rows in other partitions. */
+final class Layouts {
+    private Layouts() {}
+
+    static Table repartitioned(Table table, int partitions, String... columns) {
+        if (partitions < 1 || partitions > Stages.MOST_BUCKETS) {
+            throw new IllegalArgumentException(
+                    "the number of partitions is " + partitions + "; it must be between 1 and " + Stages.MOST_BUCKETS);
+        }
+        return with(table, new Layout(Names.requireDistinct(List.of(columns)), partitions, false));
+    }
+
+    static Table repartitioned(Table table, String... columns) {
+        if (columns.length == 0) {
+            throw new IllegalArgumentException("repartition needs a number of partitions or at least one column");
+        }
+        return with(table, new Layout(Names.requireDistinct(List.of(columns)), 0, false));
+    }
+
+    /**
+     * Returns the table, arranged so that a write which is partitioned by these columns makes few files of a sensible size. This
+     * takes an adaptive plan. A table that the user has just repartitioned stays as it is.
+     */
+    static Table forPartitionedWrite(Table table, List<String> columns) {
+        boolean isChosen = table.relation instanceof Relation.EachPartition each
+                && Layout.of(each.sql()).isPresent();
+        return columns.isEmpty() || isChosen ? table : with(table, new Layout(columns, 0, true));
+    }
+
+    /** Plans {@link #forPartitionedWrite}, unless an earlier release has begun this write, and so recorded it without a layout. */
+    static Query planPartitionedWrite(Table table, List<String> columns) {
+        if (columns.isEmpty() || (CurrentSession.isBound() && !Recorded.mayChangeCalls())) {
+            return table.plan();
+        }
+        try {
+            return forPartitionedWrite(table, columns).plan();
+        } catch (GraphRejectedException otherContent) {
+            // Any other cause of the rejection applies to this plan too.
+            return table.plan();
+        }
+    }
+
+    private static Table with(Table table, Layout layout) {
+        return new Table(table.runner, new Relation.EachPartition(layout.sql(), table.relation), table.heading);
+    }
+}
