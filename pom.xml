@@ -1102,6 +1102,7 @@
               </sourceFileIncludes>
               <!-- These are the types marked @Internal. Javadoc cannot filter by annotation, so InternalsTest compares the two. -->
               <sourceFileExcludes>
+                <exclude>io/akkord/table/ResultLabels.java</exclude>
                 <exclude>io/akkord/learn/data/Census.java</exclude>
                 <exclude>io/akkord/learn/data/ClassWeighting.java</exclude>
                 <exclude>io/akkord/learn/data/Cut.java</exclude>

@@ -113,6 +113,7 @@ nav:
           - guides/tables/sql.md
           - guides/tables/files.md
           - guides/tables/lakehouse.md
+          - guides/tables/databases.md
       - Files and other collections:
           - guides/data/storage.md
           - guides/data/text-files.md

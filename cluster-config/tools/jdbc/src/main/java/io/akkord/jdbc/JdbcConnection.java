@@ -4,6 +4,7 @@ import io.akkord.api.GraphFilter;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.table.Tables;
+import io.akkord.table.internal.statement.InformationSchema;
 import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -54,9 +55,12 @@ final class JdbcConnection extends JdbcObject<Connection> {
         try {
             connection.sql.setTimeZone(url.timeZone());
             JdbcStatement init = new JdbcStatement(connection, Statement.class, connection.warnings);
+            // A file that is missing today must not lock the user out of all other views.
+            connection.sql.checkDefinitions(false);
             for (String statement : script) {
                 init.run(statement, List.of());
             }
+            connection.sql.checkDefinitions(true);
             init.close();
             return connection.proxy;
         } catch (SQLException | RuntimeException refused) {
@@ -159,9 +163,9 @@ final class JdbcConnection extends JdbcObject<Connection> {
             case "getHoldability" -> ResultSet.HOLD_CURSORS_OVER_COMMIT;
             case "getTypeMap" -> new HashMap<String, Class<?>>();
             case "getClientInfo" -> arguments.length == 0 ? new Properties() : null;
-            case "getCatalog",
-                    "getSchema",
-                    "setCatalog",
+            case "getCatalog" -> InformationSchema.CATALOG;
+            case "getSchema" -> InformationSchema.SCHEMA;
+            case "setCatalog",
                     "setSchema",
                     "setClientInfo",
                     "setHoldability",

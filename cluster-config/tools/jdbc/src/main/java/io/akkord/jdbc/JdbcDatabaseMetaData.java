@@ -1,6 +1,7 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.statement.InformationSchema;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -32,11 +33,31 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
     private static final Pattern LIKE_PART = Pattern.compile("(?s)\\\\?(.)");
     private static final List<SqlSession.Kind> TABLE_TYPES = List.of(SqlSession.Kind.TABLE, SqlSession.Kind.VIEW);
 
+    /** The values that all rows with such columns share. */
+    private static final Map<String, String> PLACE = Map.of(
+            "TABLE_CAT", InformationSchema.CATALOG,
+            "TABLE_CATALOG", InformationSchema.CATALOG,
+            "FUNCTION_CAT", InformationSchema.CATALOG,
+            "TABLE_SCHEM", InformationSchema.SCHEMA,
+            "FUNCTION_SCHEM", InformationSchema.SCHEMA);
+
     private final JdbcConnection connection;
 
     JdbcDatabaseMetaData(JdbcConnection connection) {
         super(DatabaseMetaData.class);
         this.connection = connection;
+    }
+
+    public ResultSet getCatalogs() {
+        return result("getCatalogs", Stream.of(Map.of()));
+    }
+
+    public ResultSet getSchemas() {
+        return getSchemas(null, null);
+    }
+
+    public ResultSet getSchemas(@Nullable String catalog, @Nullable String schema) {
+        return result("getSchemas", isOurs(catalog, schema) ? Stream.of(Map.of()) : Stream.empty());
     }
 
     public ResultSet getTableTypes() {
@@ -48,7 +69,7 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
             throws SQLException {
         List<Map<String, ?>> rows = new ArrayList<>();
         for (SqlSession.Kind kind : TABLE_TYPES) {
-            if (types == null || Stream.of(types).anyMatch(kind.name()::equalsIgnoreCase)) {
+            if (types == null || Stream.of(types).anyMatch(type -> type.matches("(?i)(BASE )?" + kind.name()))) {
                 names(kind, catalog, schema, table)
                         .forEach(name -> rows.add(Map.of("TABLE_NAME", name, "TABLE_TYPE", kind.name())));
             }
@@ -142,13 +163,18 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
                 Map.entry("NUM_PREC_RADIX", 10));
     }
 
-    /** There are no catalogs and no schemas. */
     private List<String> names(
             SqlSession.Kind kind, @Nullable String catalog, @Nullable String schema, @Nullable String pattern)
             throws SQLException {
         return connection.withSql(session -> session.names(kind)).stream()
-                .filter(name -> matches(catalog, "") && matches(schema, "") && matches(pattern, name))
+                .filter(name -> isOurs(catalog, schema) && matches(pattern, name))
                 .toList();
+    }
+
+    /** An empty text asks for what has no catalog or schema, and finds everything too. */
+    private static boolean isOurs(@Nullable String catalog, @Nullable String schema) {
+        return (matches(catalog, InformationSchema.CATALOG) || matches(catalog, ""))
+                && (matches(schema, InformationSchema.SCHEMA) || matches(schema, ""));
     }
 
     private static boolean matches(@Nullable String pattern, String name) {
@@ -171,7 +197,9 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
                 .toList();
         return JdbcResultSet.of(
                 columns,
-                rows.map(row -> Names.of(columns).stream().map(row::get).toList()));
+                rows.map(row -> Names.of(columns).stream()
+                        .map(name -> row.containsKey(name) ? row.get(name) : PLACE.get(name))
+                        .toList()));
     }
 
     @Override

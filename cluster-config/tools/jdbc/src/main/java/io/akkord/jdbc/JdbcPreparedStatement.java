@@ -2,6 +2,7 @@ package io.akkord.jdbc;
 
 import io.akkord.table.Exprs;
 import io.akkord.table.SqlScript;
+import io.akkord.table.Table;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.statement.SqlSession;
 import java.lang.reflect.Method;
@@ -56,8 +57,8 @@ final class JdbcPreparedStatement extends JdbcStatement {
     JdbcPreparedStatement(JdbcConnection connection, String sql) {
         super(connection, PreparedStatement.class, new Warnings());
         this.sql = sql;
-        this.values =
-                new ArrayList<>(Collections.nCopies(SqlScript.placeholders(sql).size(), null));
+        int count = SqlScript.placeholders(sql).stream().reduce(-1, Math::max) + 1;
+        this.values = new ArrayList<>(Collections.nCopies(count, null));
     }
 
     @Override
@@ -74,9 +75,10 @@ final class JdbcPreparedStatement extends JdbcStatement {
     /** Plans the query, with NULL for the values that were never set. */
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         return SqlSession.isQuery(sql)
-                ? new JdbcResultSetMetaData(connection.withSql(
-                                session -> session.query(sql, values).schema()))
-                        .proxy
+                ? connection.withSql(session -> {
+                    Table table = session.query(sql, values);
+                    return new JdbcResultSetMetaData(labelled(table.schema(), table)).proxy;
+                })
                 : null;
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.jdbc;
 
+import io.akkord.table.ResultLabels;
 import io.akkord.table.Row;
 import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
@@ -7,12 +8,14 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.Names;
 import java.lang.reflect.Method;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,17 +76,32 @@ class JdbcStatement extends JdbcObject<Statement> {
         if (answer instanceof StatementResult.OfRows query) {
             Table table = maxRows == 0 ? query.table() : query.table().limit(maxRows);
             Stream<List<?>> rows = table.stream().map(Row::values);
-            return new JdbcResultSet(table.schema(), new Cursor(rows, cancellation), values, this);
+            try {
+                List<Column> columns = table.schema();
+                return new JdbcResultSet(
+                        columns, labelled(columns, query.table()), new Cursor(rows, cancellation), values, this);
+            } catch (RuntimeException e) {
+                rows.close();
+                throw e;
+            }
         }
         if (answer instanceof StatementResult.OfPlan plan) {
             Stream<List<?>> lines = plan.text()
                     .lines()
                     .limit(maxRows == 0 ? Long.MAX_VALUE : maxRows)
                     .map(List::of);
-            return new JdbcResultSet(
-                    List.of(new Column("plan", "VARCHAR")), new Cursor(lines, cancellation), values, this);
+            List<Column> columns = List.of(new Column("plan", "VARCHAR"));
+            return new JdbcResultSet(columns, columns, new Cursor(lines, cancellation), values, this);
         }
         return null;
+    }
+
+    /** Returns the columns with the labels that their query gave them, which may repeat. */
+    static List<Column> labelled(List<Column> columns, Table query) {
+        List<String> labels = ResultLabels.of(query, Names.of(columns));
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> new Column(labels.get(i), columns.get(i).type()))
+                .toList();
     }
 
     private @Nullable Object execute(Class<?> expected, Object[] arguments) throws SQLException {
@@ -168,7 +186,9 @@ class JdbcStatement extends JdbcObject<Statement> {
             case "getFetchDirection" -> ResultSet.FETCH_FORWARD;
             case "getFetchSize", "getMaxFieldSize" -> 0;
             case "isPoolable" -> false;
-            case "enquoteLiteral" -> Sql.text(arguments[0]);
+            case "enquoteLiteral", "enquoteNCharLiteral" -> Sql.text(arguments[0]);
+            case "isSimpleIdentifier" -> isSimple((String) arguments[0]);
+            case "enquoteIdentifier" -> enquoted((String) arguments[0], (Boolean) arguments[1]);
             case "setFetchSize",
                     "setFetchDirection",
                     "setMaxFieldSize",
@@ -177,6 +197,15 @@ class JdbcStatement extends JdbcObject<Statement> {
                     "clearBatch" -> null;
             default -> super.otherwise(method, arguments);
         };
+    }
+
+    private static boolean isSimple(String name) {
+        return name.matches("\\p{Alpha}\\w{0,127}");
+    }
+
+    private static String enquoted(String name, boolean always) {
+        boolean isQuoted = name.matches("\"([^\"]|\"\")+\"");
+        return isQuoted || (isSimple(name) && !always) ? name : Sql.name(name);
     }
 
     @Override

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translates the question marks and escapes of JDBC to Akkord's SQL. */
+/** Translates the parameters and escapes of JDBC to Akkord's SQL. */
 final class JdbcSyntax {
     /** A struct such as {@code {d : 1}} has a colon after its first word. */
-    private static final Pattern MARK = Pattern.compile("(?i)\\{\\s*(d|t|ts|fn|oj|escape|limit)\\b(?!\\s*:)|[?{}]");
+    private static final Pattern MARK = Pattern.compile("(?i)\\{\\s*(d|t|ts|fn|oj|escape|limit)\\b(?!\\s*:)|(?:\\?|(?<![\\w$])\\$)([1-9]\\d{0,3})\\b|[?{}]");
 
     private static final Map<String, String> ESCAPES =
             Map.of("d", " DATE ", "t", " TIME ", "ts", " TIMESTAMP ", "escape", " ESCAPE ", "limit", " LIMIT ");
@@ -35,10 +35,14 @@ final class JdbcSyntax {
         StringBuilder translated = new StringBuilder();
         Deque<String> closers = new ArrayDeque<>();
         int parameters = 0;
+        boolean hasNumbers = false;
         int start = 0;
         for (Matcher mark = MARK.matcher(SqlTokens.masked(sql)); mark.find(); start = mark.end()) {
             translated.append(sql, start, mark.start());
-            if (mark.group().equals("?")) {
+            if (mark.group(2) != null) {
+                hasNumbers = true;
+                translated.append(" {").append(Integer.parseInt(mark.group(2)) - 1).append("} ");
+            } else if (mark.group().equals("?")) {
                 translated.append(" {").append(parameters++).append("} ");
             } else if (mark.group().equals("}")) {
                 translated.append(closers.isEmpty() ? "}" : closers.pop());
@@ -50,6 +54,9 @@ final class JdbcSyntax {
                 closers.push(escape == null ? "}" : " ");
                 translated.append(escape == null ? "{" : ESCAPES.getOrDefault(escape.toLowerCase(Locale.ROOT), " "));
             }
+        }
+        if (hasNumbers && parameters > 0) {
+            throw new SQLException("the statement mixes ? with numbered parameters such as $1; use one form", "42000");
         }
         return translated.append(sql, start, sql.length()).toString();
     }

@@ -1,6 +1,7 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.TimesOfTexts;
 import io.akkord.table.value.Printable;
 import io.akkord.table.value.SqlType;
 import io.akkord.table.value.ToJava;
@@ -10,8 +11,11 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
@@ -30,7 +34,11 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import javax.sql.rowset.serial.SerialBlob;
+import javax.sql.rowset.serial.SerialClob;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the values of tables and those of JDBC. For one thread. */
@@ -69,6 +77,10 @@ final class JdbcValues {
                 elements.add(parameter(element, local));
             }
             return elements;
+        } else if (value instanceof Blob blob) {
+            return blob.length() == 0 ? new byte[0] : blob.getBytes(1, Math.toIntExact(blob.length()));
+        } else if (value instanceof Clob clob) {
+            return clob.length() == 0 ? "" : clob.getSubString(1, Math.toIntExact(clob.length()));
         } else if (value instanceof Reader || value instanceof InputStream) {
             throw JdbcObject.unsupported("streams as parameters, only setString and setBytes");
         }
@@ -89,17 +101,26 @@ final class JdbcValues {
     }
 
     @Nullable
-    Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar) {
+    Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar) throws SQLException {
         if (value == null) {
             return type.isPrimitive() ? convert(0, column, type, calendar) : null;
         } else if (type == String.class) {
-            return text(value);
+            return text(value, column);
+        } else if (value instanceof byte[] bytes && type == Blob.class) {
+            return new SerialBlob(bytes);
+        } else if (type == Clob.class) {
+            return new SerialClob(text(value, column).toCharArray());
+        } else if (value instanceof String text && (type == byte[].class || type == Blob.class)) {
+            return convert(text.getBytes(StandardCharsets.UTF_8), column, type, calendar);
+        } else if (value instanceof String text
+                && (Temporal.class.isAssignableFrom(type) || java.util.Date.class.isAssignableFrom(type))) {
+            return time(TimesOfTexts.parse(text), type, zoneOf(calendar));
         } else if (value instanceof List<?> list
                 && (type == Object.class || type == Array.class)
                 && column.type().endsWith("]")) {
             return new JdbcArray(SqlType.parse(column.type()).child(0).toString(), list).proxy;
         } else if (type == Reader.class) {
-            return new StringReader(text(value));
+            return new StringReader(text(value, column));
         } else if (type == InputStream.class) {
             return new ByteArrayInputStream(
                     value instanceof byte[] bytes ? bytes : text(value).getBytes(StandardCharsets.UTF_8));
@@ -115,6 +136,18 @@ final class JdbcValues {
             return number(value).floatValue();
         }
         return exact.convert(type.isPrimitive() || Number.class.isAssignableFrom(type) ? number(value) : value, type);
+    }
+
+    /** Returns the whole part of a number that has a fraction. */
+    static Optional<BigDecimal> truncated(Object value) {
+        boolean mayHaveFraction = value instanceof BigDecimal
+                || ((value instanceof Double || value instanceof Float)
+                        && Double.isFinite(((Number) value).doubleValue()));
+        return mayHaveFraction
+                ? Optional.of(new BigDecimal(value.toString()))
+                        .filter(number -> number.stripTrailingZeros().scale() > 0)
+                        .map(number -> number.setScale(0, RoundingMode.DOWN))
+                : Optional.empty();
     }
 
     private Number number(Object value) {
@@ -154,6 +187,12 @@ final class JdbcValues {
             }
         }
         return exact.convert(value, type);
+    }
+
+    private String text(Object value, Column column) {
+        return value instanceof List || value instanceof Map
+                ? new NestedText(this::text).of(value, SqlType.parse(column.type()))
+                : text(value);
     }
 
     private String text(Object value) {

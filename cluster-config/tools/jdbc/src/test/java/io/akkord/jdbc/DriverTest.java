@@ -8,6 +8,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DataTruncation;
 import java.sql.DatabaseMetaData;
 import java.sql.Date;
 import java.sql.DriverManager;
@@ -61,12 +62,16 @@ class DriverTest extends WithConnection {
     }
 
     @Test
-    void gettersConvertButNeverCutANumber() throws SQLException {
+    void gettersConvertAndNeverCutANumberWithoutAWarning() throws SQLException {
         ResultSet row = firstRow(
                 "select 1.5 d, null::int n, '7' t, timestamptz '2026-01-01 01:00:00' z, {ts '2026-01-01 09:00:00'} l");
 
         assertThat(row.getDouble("D")).isEqualTo(1.5);
-        assertThatThrownBy(() -> row.getInt("d")).isInstanceOf(SQLDataException.class);
+        assertThat((Throwable) row.getWarnings()).isNull();
+        assertThat(row.getInt("d")).isOne();
+        assertThat((Throwable) row.getWarnings()).isInstanceOf(DataTruncation.class);
+        assertThatThrownBy(() -> row.getObject("d", Integer.class)).isInstanceOf(SQLDataException.class);
+        assertThatThrownBy(() -> firstRow("select 1e10").getInt(1)).isInstanceOf(SQLDataException.class);
         assertThat(row.getLong("n")).isZero();
         assertThat(row.wasNull()).isTrue();
         assertThat(row.getObject("t", Integer.class)).isEqualTo(7);
@@ -158,9 +163,11 @@ class DriverTest extends WithConnection {
     }
 
     @Test
-    void aLocalSessionObeysItsSettings() {
-        assertThatThrownBy(() -> DriverManager.getConnection(url + "&akkord.files.allow=" + folder.resolve("other")))
-                .hasMessageContainingAll("sales.csv", "akkord.files.allow");
+    void aLocalSessionObeysItsSettings() throws SQLException {
+        try (Connection limited = DriverManager.getConnection(url + "&akkord.files.allow=" + folder.resolve("other"))) {
+            assertThatThrownBy(() -> limited.createStatement().execute("from all_sales"))
+                    .hasMessageContainingAll("sales.csv", "akkord.files.allow");
+        }
     }
 
     @Test

@@ -55,6 +55,7 @@ public enum ClusterFeature {
     WORKER_HEALTH(4, "retries on other workers"),
     COORDINATOR_LEASES(4, "leases of coordinators"),
     DATABASE_STORE(4, "results and code in the database"),
+    DATABASE_TABLES(4, "writing tables to databases, and the types of their columns"),
     LOST_COMMITS(4, "resuming after lost commits"),
     OUTBOX(4, "starts and signals in a transaction"),
     DELTA_WRITES(4, "writing Delta Lake tables"),

@@ -3,14 +3,17 @@ package io.akkord.table;
 import io.akkord.api.Task;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.Relation;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Names;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
@@ -22,8 +25,10 @@ record FirstRows(List<Column> columns, List<Row> rows) {
         Query query = table.plan();
         Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
         List<Task<Batch>> partitions = query.adapts() ? List.of() : query.partitions(first);
-        if (query.adapts() || (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions))) {
-            // All is read anyway. With the limit in the plan it is read once, and a sort keeps only its best rows.
+        // If all is read anyway, a limit in the plan has it read once, and lets a sort keep only its best rows.
+        boolean readsAll =
+                query.adapts() || (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions));
+        if (readsAll || readsDatabase(table.relation, Collections.newSetFromMap(new IdentityHashMap<>()))) {
             query = table.runner.step("limit").plan(table.limit(rows).relation);
             partitions = List.of(query.run(new Outputs.Fetched(first)));
         }
@@ -39,6 +44,14 @@ record FirstRows(List<Column> columns, List<Row> rows) {
             read = end;
         }
         return new FirstRows(query.columns(), found.stream().limit(rows).toList());
+    }
+
+    /** A database sends a whole partition unless the plan has a limit. */
+    private static boolean readsDatabase(Relation relation, Set<Relation> seen) {
+        return relation instanceof Relation.Narrowable
+                || (relation instanceof Relation.Select select
+                        && seen.add(select)
+                        && select.tables().values().stream().anyMatch(input -> readsDatabase(input, seen)));
     }
 
     /** How many of the tasks that these need read nothing but literals. */

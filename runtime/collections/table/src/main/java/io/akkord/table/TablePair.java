@@ -95,6 +95,7 @@ record TablePair(Table left, Table right) {
                             case "DATE", "TIMESTAMP_S", "TIMESTAMP_MS", "TIMESTAMP_NS" -> "TIMESTAMP";
                             case "TIMESTAMPTZ_NS" -> "TIMESTAMP WITH TIME ZONE";
                             case "TIME_NS" -> "TIME";
+                            case "UUID" -> "VARCHAR";
                             default -> scalar.isNumber()
                                     ? "NUMBER"
                                     : scalar.text().startsWith("ENUM") ? "VARCHAR" : scalar.text();

@@ -15,6 +15,8 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.job.Job;
+import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.internal.database.DatabaseWriter;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
@@ -261,6 +263,31 @@ public final class TableWriter {
         PartSink sink = new PartSink(output, format, spelled);
         return OutputFolder.commit(
                 Task.literal(sink.folder()), List.of(query.run(new Outputs.Folder(sink, query.columns()))));
+    }
+
+    /** Writes the rows to a table of a database that needs no login. See {@link #jdbc(String, String, JdbcOptions)}. */
+    public long jdbc(String url, String name) {
+        return jdbc(url, name, JdbcOptions.defaults());
+    }
+
+    /**
+     * Runs the query and writes its rows to a table of a PostgreSQL, MariaDB or MySQL database. The workers write in
+     * parallel, and one transaction makes all rows visible, exactly once. The write waits while the database is
+     * unavailable.
+     *
+     * <p>A missing table is created. An existing table is refused unless {@link #append}, {@link #overwrite} or
+     * {@link #merge} was called, and it always keeps its definition, indexes and grants. Columns are matched by name,
+     * ignoring case and underscores.
+     *
+     * @param url a JDBC URL without a password, which {@code akkord.files.allow} must permit on the workers
+     * @param name the name of the table as it is written in the database's SQL, optionally with its schema
+     * @param login the user name, and the location of the password on the workers
+     * @return the number of rows written
+     * @throws TableException if the query fails, the database refuses the rows, or a column would round a value
+     * @throws IllegalArgumentException if the name is not a plain, quoted or schema-qualified SQL identifier
+     */
+    public long jdbc(String url, String name, JdbcOptions login) {
+        return DatabaseWriter.of(url, name, login, options).write(table.runner, table::plan);
     }
 
     /**

@@ -5,11 +5,12 @@ import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.internal.jdbc.Identifiers;
+import io.akkord.table.internal.jdbc.Outages;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.jdbc.Database;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
  */
 public record Jdbc(Database database) {
 
-    private static final String NAME = "(?:[\\p{L}_][\\p{L}\\d_$]*|\"[^\"]+\"|`[^`]+`)";
     private static final int PATIENCE_MILLIS = 300_000;
     private static final int PING_SECONDS = 5;
 
@@ -62,7 +62,7 @@ public record Jdbc(Database database) {
                 query + " by " + column,
                 this,
                 query.replaceFirst("[;\\s]+$", ""),
-                name("column", column, NAME),
+                Identifiers.requireColumn(column),
                 10_000,
                 100_000);
     }
@@ -86,16 +86,8 @@ public record Jdbc(Database database) {
     public Sink<Record> upsert(String table, String key, String... moreOfKey) {
         return new Upsert(
                 this,
-                name("table", table, NAME + "(?:\\." + NAME + ")*"),
+                Identifiers.requireTable(table),
                 Stream.concat(Stream.of(key), Stream.of(moreOfKey)).toList());
-    }
-
-    private static String name(String what, String name, String form) {
-        if (!name.matches(form)) {
-            throw new IllegalArgumentException(
-                    "the " + what + " is \"" + name + "\"; give its name, in quotes if SQL needs them");
-        }
-        return name;
     }
 
     /** What may pass is an {@link IOException}. */
@@ -116,9 +108,7 @@ public record Jdbc(Database database) {
             if (!isNew.get() && "0A000".equals(e.getSQLState())) {
                 return inTransaction(onlyReads, work);
             }
-            // The message of a failed batch quotes all values of a row, and hides the cause behind them.
-            SQLException cause =
-                    e instanceof BatchUpdateException && e.getCause() instanceof SQLException inner ? inner : e;
+            SQLException cause = Outages.causeOf(e);
             if (Outages.mayPass(cause)) {
                 throw new IOException(database.describe(cause));
             }

@@ -1,5 +1,7 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.TargetColumn;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -26,12 +28,9 @@ enum OffsetType {
 
     private static final LocalDateTime EPOCH = LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC);
 
-    /** The type code of datetimeoffset in the driver of SQL Server. */
-    private static final int DATETIMEOFFSET = -155;
-
     /** Returns nothing for a column that has neither numbers nor timestamps. */
     static Optional<OffsetType> of(ResultSetMetaData result, int column) throws SQLException {
-        if (hasZone(result.getColumnType(column), result.getColumnTypeName(column))) {
+        if (TargetColumn.hasZone(result.getColumnType(column), result.getColumnTypeName(column))) {
             return Optional.of(INSTANT);
         }
         return switch (result.getColumnType(column)) {
@@ -43,10 +42,6 @@ enum OffsetType {
     }
 
     /** PostgreSQL's driver tells a zone only by the name of the type. */
-    static boolean hasZone(int type, String typeName) {
-        return type == Types.TIMESTAMP_WITH_TIMEZONE || type == DATETIMEOFFSET || "timestamptz".equals(typeName);
-    }
-
     /**
      * The offset after any row that is added now. A database has the real time even if the stream's clock is virtual, and a time without a
      * zone may be that of any place.

@@ -1,5 +1,7 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.Statements;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +54,6 @@ final class OpenTransactions {
         if (Dialect.of(poll.connection()) != Dialect.POSTGRESQL) {
             return List.of();
         }
-        return Sql.query(poll.connection(), OF_THIS_DATABASE + condition, 0, Sql.eachRow(row -> row.getString(1)));
+        return Statements.query(poll.connection(), OF_THIS_DATABASE + condition, 0, Statements.eachRow(row -> row.getString(1)));
     }
 }

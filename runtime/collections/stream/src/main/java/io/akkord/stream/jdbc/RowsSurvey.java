@@ -5,6 +5,7 @@ import io.akkord.stream.jdbc.RowsMemo.Audit;
 import io.akkord.stream.jdbc.RowsMemo.Checks;
 import io.akkord.stream.jdbc.RowsMemo.Counted;
 import io.akkord.stream.jdbc.RowsMemo.Horizon;
+import io.akkord.table.internal.jdbc.Dialect;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

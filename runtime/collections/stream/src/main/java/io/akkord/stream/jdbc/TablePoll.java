@@ -2,6 +2,8 @@ package io.akkord.stream.jdbc;
 
 import io.akkord.formats.json.JsonText;
 import io.akkord.stream.value.StreamException;
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.Statements;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -66,7 +68,7 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
                         "#",
                         BETWEEN + " ORDER BY #" + limit,
                         source.batchRows(),
-                        Sql.eachRow(row -> scale.offset(row, 1)),
+                        Statements.eachRow(row -> scale.offset(row, 1)),
                         from,
                         to);
     }
@@ -92,10 +94,10 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
         StringBuilder what = new StringBuilder("#, q.*");
         for (String label : instants) {
             what.append(", UNIX_TIMESTAMP(q.")
-                    .append(Sql.quote(connection, label))
+                    .append(Statements.quote(connection, label))
                     .append(')');
         }
-        List<Row> all = ask(what.toString(), BETWEEN, 0, Sql.eachRow(row -> row(row, instants)), from, to);
+        List<Row> all = ask(what.toString(), BETWEEN, 0, Statements.eachRow(row -> row(row, instants)), from, to);
         all.sort(Comparator.comparingLong(Row::offset).thenComparing(Row::json, Arrays::compare));
         return all;
     }
@@ -141,18 +143,18 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
     }
 
     private OptionalLong offset(String what, String where, long... offsets) throws SQLException {
-        Sql.Reader<OptionalLong> reader = rows -> rows.next() && rows.getObject(1) != null
+        Statements.Reader<OptionalLong> reader = rows -> rows.next() && rows.getObject(1) != null
                 ? OptionalLong.of(scale.offset(rows, 1))
                 : OptionalLong.empty();
         return ask(what, where, 0, reader, offsets);
     }
 
     /** In {@code what} and {@code where}, {@code #} stands for the growing column. */
-    <T> T ask(String what, String where, int maxRows, Sql.Reader<T> reader, long... offsets) throws SQLException {
+    <T> T ask(String what, String where, int maxRows, Statements.Reader<T> reader, long... offsets) throws SQLException {
         String column = "q." + source.column();
         String sql = "SELECT " + what.replaceFirst("#", Matcher.quoteReplacement(column)) + " FROM (" + source.query()
                 + "\n) q WHERE " + where.replace("#", column);
-        return Sql.query(
+        return Statements.query(
                 connection,
                 sql,
                 maxRows,

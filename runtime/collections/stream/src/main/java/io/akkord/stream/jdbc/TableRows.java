@@ -3,6 +3,9 @@ package io.akkord.stream.jdbc;
 import io.akkord.formats.name.NameMatching;
 import io.akkord.stream.jdbc.UpsertSql.Command;
 import io.akkord.stream.value.StreamException;
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.Statements;
+import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.value.JavaTypes;
 import java.lang.reflect.RecordComponent;
 import java.sql.Connection;
@@ -24,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** Writes records of one class into a table, within one transaction. */
 final class TableRows {
 
-    private record Field(RecordComponent component, Column column) {
+    private record Field(RecordComponent component, TargetColumn column) {
         @Nullable
         Object of(Record record) {
-            return Column.plain(JavaTypes.valueOf(component, record));
+            return TargetColumn.plain(JavaTypes.valueOf(component, record));
         }
     }
 
@@ -42,14 +45,14 @@ final class TableRows {
     TableRows(Connection connection, Upsert sink, Class<?> type) throws SQLException {
         this.connection = connection;
         this.type = type;
-        List<Column> columns = Column.allOf(connection, sink.table());
-        Set<Column> keyColumns = keyColumns(sink, columns);
+        List<TargetColumn> columns = sink.columns(connection);
+        Set<TargetColumn> keyColumns = keyColumns(sink, columns);
         List<String> key = new ArrayList<>();
         List<String> rest = new ArrayList<>();
         for (RecordComponent component : JavaTypes.components(type)) {
             String subject = type.getSimpleName() + "." + component.getName();
-            Column column = find(component.getName(), subject, sink.table(), columns);
-            String quoted = Sql.quote(connection, column.name());
+            TargetColumn column = find(component.getName(), subject, sink.table(), columns);
+            String quoted = Statements.quote(connection, column.name());
             if (fields.put(quoted, new Field(component, column)) != null) {
                 throw new StreamException(
                         subject + " and another component both match the column " + quoted + "; rename one");
@@ -61,17 +64,17 @@ final class TableRows {
         }
         this.sql = new UpsertSql(Dialect.of(connection), sink.table(), key, rest);
         this.writesWholeRows =
-                fields.size() == columns.size() && columns.stream().noneMatch(Column::isGenerated);
+                fields.size() == columns.size() && columns.stream().noneMatch(TargetColumn::isGenerated);
     }
 
-    static Set<Column> keyColumns(Upsert sink, List<Column> columns) {
+    static Set<TargetColumn> keyColumns(Upsert sink, List<TargetColumn> columns) {
         return sink.key().stream()
                 .map(name -> find(name, "the key is " + sink.key() + ", so " + name, sink.table(), columns))
                 .collect(Collectors.toSet());
     }
 
-    private static Column find(String name, String subject, String table, List<Column> columns) {
-        List<String> names = columns.stream().map(Column::name).toList();
+    private static TargetColumn find(String name, String subject, String table, List<TargetColumn> columns) {
+        List<String> names = columns.stream().map(TargetColumn::name).toList();
         List<String> fitting = NameMatching.candidates(name, names);
         if (fitting.size() != 1) {
             throw new StreamException(subject + " needs one column in " + table + ", which has " + names
@@ -88,14 +91,14 @@ final class TableRows {
                         && latest.stream().anyMatch(record -> field.of(record) instanceof OffsetDateTime));
         if (sql.dialect() == Dialect.POSTGRESQL) {
             // Its driver gives the session the zone of this JVM.
-            Sql.update(connection, "SET LOCAL TIME ZONE 'UTC'");
+            Statements.update(connection, "SET LOCAL TIME ZONE 'UTC'");
         } else if (needsUtc) {
-            Sql.update(connection, "SET @akkord_zone = @@time_zone, time_zone = '+00:00'");
+            Statements.update(connection, "SET @akkord_zone = @@time_zone, time_zone = '+00:00'");
         }
         write(latest);
         // After a failure, the connection is not used again.
         if (needsUtc) {
-            Sql.update(connection, "SET time_zone = @akkord_zone");
+            Statements.update(connection, "SET time_zone = @akkord_zone");
         }
     }
 
@@ -105,7 +108,7 @@ final class TableRows {
                 && sql.dialect() == Dialect.POSTGRESQL
                 && connection.getMetaData().getDatabaseMajorVersion() >= 12) {
             // A plan that was made for the empty table would scan it for each row of the batch.
-            Sql.update(connection, "SET LOCAL plan_cache_mode = force_custom_plan");
+            Statements.update(connection, "SET LOCAL plan_cache_mode = force_custom_plan");
         }
         // An upsert builds a whole new row even if the key exists. That fails if another column requires a value, and
         // it
@@ -121,7 +124,7 @@ final class TableRows {
         }
     }
 
-    private List<Record> lastOfEachKey(List<? extends Record> records) {
+    private List<Record> lastOfEachKey(List<? extends Record> records) throws SQLException {
         // The order of access keeps the last record last, also among keys that only a collation makes equal.
         Map<List<Object>, Record> byKey = new LinkedHashMap<>(16, 0.75f, true);
         List<Field> keyFields = fields(sql.key());

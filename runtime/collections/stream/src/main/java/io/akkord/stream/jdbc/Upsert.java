@@ -3,6 +3,10 @@ package io.akkord.stream.jdbc;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.value.StreamException;
+import io.akkord.table.internal.jdbc.Batches;
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.TargetColumn;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,8 +24,7 @@ import java.util.OptionalLong;
  */
 public record Upsert(Jdbc database, String table, List<String> key) implements Sink<Record>, StatefulSink<Record> {
 
-    private static final String BATCHES = "akkord_batches";
-    private static final String LAST_BATCH = "SELECT batch FROM " + BATCHES + " WHERE series = ?";
+    private static final long NONE_YET = -1;
     private static final State CHECKED = new State("checked", Optional.empty(), Optional.empty());
 
     @Override
@@ -38,7 +41,7 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
         if (!records.isEmpty()) {
             write(context.batch(), records);
         } else if (context.memo().isEmpty()) {
-            database.inTransaction(false, connection -> TableRows.keyColumns(this, Column.allOf(connection, table)));
+            database.inTransaction(false, connection -> TableRows.keyColumns(this, columns(connection)));
         }
         return CHECKED;
     }
@@ -47,9 +50,9 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
     public void write(BatchId batch, List<? extends Record> records) throws IOException {
         database.inTransaction(false, connection -> {
             TableRows rows = new TableRows(connection, this, records.get(0).getClass());
-            enrol(connection, batch.series());
-            String advance = "UPDATE " + BATCHES + " SET batch = ? WHERE series = ? AND batch < ?";
-            boolean isNew = Sql.update(connection, advance, batch.number(), batch.series(), batch.number()) > 0;
+            Batches batches = new Batches(connection);
+            batches.enrol(batch.series(), NONE_YET);
+            boolean isNew = batches.replace(batch.series(), Long.MIN_VALUE, batch.number() - 1, batch.number());
             if (isNew) {
                 rows.upsert(records);
             }
@@ -59,51 +62,25 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
 
     @Override
     public OptionalLong lastBatch(String series) throws IOException {
-        return database.inTransaction(false, connection -> batchesOf(connection, series)).orElse(List.of()).stream()
-                .mapToLong(Long::longValue)
-                .filter(number -> number >= 0)
-                .max();
+        return database.inTransaction(false, connection -> {
+            requireKnownDialect(connection);
+            return new Batches(connection)
+                    .numberOf(series).stream().filter(number -> number >= 0).findFirst();
+        });
     }
 
-    private void enrol(Connection connection, String series) throws SQLException, IOException {
-        try {
-            if (!isEnrolled(connection, series)) {
-                Sql.update(connection, "INSERT INTO " + BATCHES + " VALUES (?, -1)", series);
-                connection.commit();
-            }
-        } catch (SQLException e) {
-            // These states mean that the row, the table or its type exists.
-            if (String.valueOf(e.getSQLState()).matches("23...|42P07|42710")) {
-                throw new IOException("another writer has started concurrently: "
-                        + database.database().describe(e));
-            }
-            throw e;
-        }
+    /** Returns the columns of the table. */
+    List<TargetColumn> columns(Connection connection) throws SQLException {
+        requireKnownDialect(connection);
+        return TargetColumn.allOf(connection, table);
     }
 
-    /** The table is only created if it is missing, because that needs another privilege. */
-    private static boolean isEnrolled(Connection connection, String series) throws SQLException {
-        Optional<List<Long>> batches = batchesOf(connection, series);
-        if (batches.isEmpty()) {
-            Sql.update(
-                    connection,
-                    Dialect.of(connection).createIfMissing(BATCHES)
-                            + " (series VARCHAR(100) PRIMARY KEY, batch BIGINT NOT NULL)");
-        }
-        return !batches.orElse(List.of()).isEmpty();
-    }
-
-    /** Returns nothing if the table does not exist. */
-    private static Optional<List<Long>> batchesOf(Connection connection, String series) throws SQLException {
-        Dialect dialect = Dialect.forWriting(connection);
-        try {
-            return Optional.of(Sql.query(connection, LAST_BATCH, 0, Sql.eachRow(row -> row.getLong(1)), series));
-        } catch (SQLException unreadable) {
-            if (!dialect.isMissingTable(unreadable)) {
-                throw unreadable;
-            }
-            connection.rollback();
-            return Optional.empty();
+    private static void requireKnownDialect(Connection connection) throws SQLException {
+        if (Dialect.of(connection) == Dialect.UNKNOWN) {
+            throw new StreamException("upsert does not know the SQL dialect of "
+                    + connection.getMetaData().getDatabaseProductName()
+                    + ". It supports PostgreSQL, MariaDB, MySQL, SQL Server, H2, SQLite and HSQLDB;"
+                    + " write to other databases with Sink.calling");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -75,16 +77,16 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
     /** Returns the columns of each index. A prefix of a column or an expression has a name that no column has. */
     private static Set<Set<String>> uniqueIndexes(Connection connection, String query, Object... values)
             throws SQLException {
-        Sql.Reader<Set<Set<String>>> reader = rows -> {
+        Statements.Reader<Set<Set<String>>> reader = rows -> {
             Map<String, Set<String>> indexes = new HashMap<>();
             while (rows.next()) {
                 String column = rows.getObject("sub_part") == null ? rows.getString("column_name") : null;
                 indexes.computeIfAbsent(rows.getString("key_name"), name -> new HashSet<>())
-                        .add(column == null ? "" : Sql.quote(connection, column));
+                        .add(column == null ? "" : Statements.quote(connection, column));
             }
             return Set.copyOf(indexes.values());
         };
-        return Sql.query(connection, query, 0, reader, values);
+        return Statements.query(connection, query, 0, reader, values);
     }
 
     private String insert() {

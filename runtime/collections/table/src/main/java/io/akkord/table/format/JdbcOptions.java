@@ -3,8 +3,8 @@ package io.akkord.table.format;
 import java.util.List;
 
 /**
- * Configures how a table is read from a database. Instances are immutable, and each setter returns a modified copy.
- * Passwords are supplied on the workers so that they are never stored in the journal.
+ * Configures how a table is read from or written to a database. Instances are immutable, and each setter returns a
+ * modified copy. Passwords are supplied on the workers so that they are never stored in the journal.
  *
  * <pre>{@code
  * JdbcOptions login = JdbcOptions.defaults().user("reader").passwordVariable("AKKORD_JDBC_SHOP");

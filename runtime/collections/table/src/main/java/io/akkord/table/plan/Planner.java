@@ -7,6 +7,7 @@ import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DeepStack;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.operand.Operands;
 import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.plan.exchange.Determinism;
 import io.akkord.table.plan.exchange.Fragment;
@@ -61,7 +62,8 @@ public final class Planner {
     /** A query over stored tables, by their names in it. */
     private record Text(int definition, String sql, Map<String, StoredTable> tables) {}
 
-    private final List<Definition> definitions;
+    private List<Definition> definitions;
+    private final Operands operands;
     private final Workspace workspace;
     private final Dialect dialect;
     private final Stages stages;
@@ -80,6 +82,7 @@ public final class Planner {
         this.workspace = workspace;
         this.scans = new Scans(request.bindings().stream().noneMatch(TimeZoneBinding.class::isInstance));
         this.dialect = new Dialect(workspace);
+        this.operands = new Operands(dialect, request.bindings());
         this.stages = new Stages(dialect, request.partitionBytes(), measurements);
     }
 
@@ -179,6 +182,7 @@ public final class Planner {
     }
 
     private Plan plan(List<Adaptation.Source> sources) throws SQLException {
+        definitions = AdaptedDefinitions.of(definitions, sources, operands);
         for (int index = 0; index < definitions.size(); index++) {
             Definition definition = definitions.get(index);
             if (definition instanceof Definition.Listed listed) {

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** A database on a shared server, which streams reach as a user without special privileges. */
-enum TestDatabase {
+/** A database on a shared server, which streams and tables reach as a user without special privileges. */
+public enum TestDatabase {
     POSTGRESQL,
     MARIADB;
 
@@ -28,7 +28,7 @@ enum TestDatabase {
     private JdbcOptions login;
     private Connection shared;
 
-    String url() throws IOException, SQLException {
+    public String url() throws IOException, SQLException {
         if (url == null) {
             url = this == MARIADB ? MariaDbServer.start(USER, PASSWORD) : createInPostgres();
             login = login(PASSWORD);
@@ -52,7 +52,12 @@ enum TestDatabase {
                 url, server.access().user(), server.access().password());
     }
 
-    static JdbcOptions login(String password) throws IOException {
+    public JdbcOptions login() throws IOException, SQLException {
+        url();
+        return login;
+    }
+
+    public static JdbcOptions login(String password) throws IOException {
         Path file = Files.writeString(Files.createTempFile("akkord-password-", ""), password);
         file.toFile().deleteOnExit();
         return JdbcOptions.defaults().user(USER).passwordFile(file.toString());
@@ -75,7 +80,7 @@ enum TestDatabase {
         return connection;
     }
 
-    Connection connect() throws IOException, SQLException {
+    public Connection connect() throws IOException, SQLException {
         return DriverManager.getConnection(url(), USER, PASSWORD);
     }
 
@@ -87,7 +92,7 @@ enum TestDatabase {
         return shared;
     }
 
-    void execute(String statements) throws IOException, SQLException {
+    public void execute(String statements) throws IOException, SQLException {
         execute(shared(), statements);
     }
 
@@ -100,7 +105,7 @@ enum TestDatabase {
     }
 
     /** Returns the first column. */
-    List<String> query(String sql) throws IOException, SQLException {
+    public List<String> query(String sql) throws IOException, SQLException {
         try (Statement statement = shared().createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             List<String> values = new ArrayList<>();

@@ -133,7 +133,7 @@ class JdbcTablesTest {
                 "moment::DATE = '2024-03-31' AND instant < '2024-03-31 04:30:00+02'",
                 "word = 'it''s \\ é'",
                 "word < 'a' AND padded = 'x  '",
-                "rough = 0.1 OR id = 'none'",
+                "rough = 0.1 OR id = '00000000-0000-0000-0000-000000000000'",
                 "rough = 0.1")) {
             assertThat(pushed.where(condition).count())
                     .as(condition)
@@ -152,8 +152,8 @@ class JdbcTablesTest {
 
     @Test
     void whatDoesNotFitIsNamedAndNotRounded() {
-        assertRefused("SELECT 1e-25 AS v", login, "column 'v'", "does not fit into DECIMAL(38,20)", "cast");
-        assertRefused("SELECT date 'infinity' AS v", login, "column 'v'", "'infinity' does not fit into DATE");
+        assertRefused("SELECT 1e-45 AS v", login, "column 'v'", "does not fit into DECIMAL(38,37)", "cast");
+        assertRefused("SELECT 1e-25 AS v", login.pushdown(false), "does not fit into DECIMAL(38,20)");
         assertRefused("SELECT 'NaN'::numeric AS v", login, "column 'v'", "NaN");
     }
 

@@ -4,9 +4,12 @@ import io.akkord.table.CachedTable;
 import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.SqlTokens;
+import java.lang.System.Logger.Level;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * tables and macros. So views and macros are kept as texts, and resolved again after a change. For one thread at a time.
  */
 final class Catalog implements AutoCloseable {
+
+    private static final List<String> QUALIFIERS = List.of(
+            "",
+            InformationSchema.SCHEMA + ".",
+            InformationSchema.CATALOG + ".",
+            InformationSchema.CATALOG + "." + InformationSchema.SCHEMA + ".");
 
     /** A query with its values, and the views that it mentioned when it was written. */
     private record View(String sql, List<@Nullable Object> values, Map<String, View> views) {}
@@ -37,6 +45,7 @@ final class Catalog implements AutoCloseable {
     private final Set<String> resolvedMacros = new HashSet<>();
     private final Set<String> macrosInProgress = new HashSet<>();
 
+    private boolean checksDefinitions = true;
     private Tables withoutMacros;
     private Tables withResolvedMacros;
 
@@ -48,6 +57,11 @@ final class Catalog implements AutoCloseable {
     void setTimeZone(ZoneId zone) {
         withoutMacros = withoutMacros.withTimeZone(zone);
         invalidate();
+    }
+
+    /** Unless a view or a macro is checked when it is created, only the queries that use it report what is wrong with it. */
+    void checkDefinitions(boolean isEnabled) {
+        checksDefinitions = isEnabled;
     }
 
     Set<String> names(SqlSession.Kind kind) {
@@ -69,8 +83,12 @@ final class Catalog implements AutoCloseable {
 
     void createView(String name, String sql, List<@Nullable Object> values) {
         View view = view(sql, values);
-        // What is wrong with it is said now, not by each query that uses it.
-        resolve(view).schema();
+        if (TableMentions.in(sql).stream().anyMatch(table -> InformationSchema.tableNamed(table).isPresent())) {
+            throw new TableException("a view cannot read information_schema; query it directly, or use create table");
+        }
+        if (checksDefinitions) {
+            resolve(view).schema();
+        }
         if (views.put(name, view) != null) {
             invalidate();
         }
@@ -86,7 +104,9 @@ final class Catalog implements AutoCloseable {
             invalidate();
         }
         try {
-            resolveMacro(name);
+            if (checksDefinitions) {
+                resolveMacro(name);
+            }
         } catch (RuntimeException refused) {
             macros.compute(name, (any, rejected) -> former);
             throw refused;
@@ -113,9 +133,34 @@ final class Catalog implements AutoCloseable {
     }
 
     private View view(String sql, List<@Nullable Object> values) {
-        Map<String, View> mentioned = new HashMap<>(views);
-        mentioned.keySet().removeIf(Predicate.not(new SqlTokens(sql)::mayRead));
-        return new View(sql, values, mentioned);
+        return new View(sql, values, mentionedIn(sql, views));
+    }
+
+    /** Returns the entries that a text may read, with the qualifiers that it gives their names. */
+    private static <T> Map<String, T> mentionedIn(String sql, Map<String, T> entries) {
+        Set<String> mentions = TableMentions.in(sql);
+        Map<String, T> mentioned = new HashMap<>();
+        entries.forEach((name, entry) -> QUALIFIERS.stream()
+                .map(qualifier -> qualifier + name)
+                .filter(mentions::contains)
+                .forEach(qualified -> mentioned.put(qualified, entry)));
+        return mentioned;
+    }
+
+    private InformationSchema informationSchema() {
+        Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        views.forEach((name, view) -> texts.put(name, view.sql));
+        return new InformationSchema(List.copyOf(stored.keySet()), texts, this::columnsUnlessBroken);
+    }
+
+    private List<Column> columnsUnlessBroken(String table) {
+        try {
+            return query("FROM " + Sql.name(table), List.of()).schema();
+        } catch (TableException broken) {
+            System.getLogger(Catalog.class.getName())
+                    .log(Level.WARNING, "The columns of {0} are not listed: {1}", table, broken.getMessage());
+            return List.of();
+        }
     }
 
     private Table resolve(View view) {
@@ -130,7 +175,11 @@ final class Catalog implements AutoCloseable {
     /** A query takes only the values that it uses, so they are numbered anew. */
     private Table parse(View query) {
         Map<String, Table> inputs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        inputs.putAll(stored);
+        inputs.putAll(mentionedIn(query.sql, stored));
+        for (String name : TableMentions.in(query.sql)) {
+            InformationSchema.tableNamed(name)
+                    .ifPresent(table -> inputs.put(name, withoutMacros.sql(informationSchema().query(table))));
+        }
         query.views.forEach((name, view) -> inputs.put(name, resolve(view)));
         macrosCalledBy(query.sql).forEach(this::resolveMacro);
         List<Integer> used = SqlScript.placeholders(query.sql);
@@ -159,7 +208,7 @@ final class Catalog implements AutoCloseable {
             macrosCalledBy(definition)
                     .filter(other -> !other.equalsIgnoreCase(name))
                     .forEach(this::resolveMacro);
-            Map<String, Table> inputs = new HashMap<>(stored);
+            Map<String, Table> inputs = new HashMap<>(mentionedIn(definition, stored));
             view(definition, List.of()).views.forEach((table, view) -> {
                 // A view that calls the macro cannot be its input, so that name in its body is a column's.
                 if (!callsMacroInProgress(view)) {

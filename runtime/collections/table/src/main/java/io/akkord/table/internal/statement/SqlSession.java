@@ -38,7 +38,7 @@ public final class SqlSession implements AutoCloseable {
             merge into 'URL' t using ...;        Updates or inserts rows by their keys.
             delete from 'URL' where CONDITION;   Deletes rows. See also optimize 'URL'; and vacuum 'URL';""";
 
-    private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
+    private static final String NAME = "(?:\"?memory\"?\\.)?(?:\"?main\"?\\.)?([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
 
     private static final Pattern CREATE = statement("create\\s+(or\\s+replace\\s+)?(?:temp(?:orary)?\\s+)?"
@@ -98,6 +98,11 @@ public final class SqlSession implements AutoCloseable {
 
     public ZoneId timeZone() {
         return zone;
+    }
+
+    /** See {@link Catalog#checkDefinitions}. */
+    public void checkDefinitions(boolean isEnabled) {
+        catalog.checkDefinitions(isEnabled);
     }
 
     /** In alphabetical order. */

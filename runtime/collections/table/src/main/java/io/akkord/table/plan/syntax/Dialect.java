@@ -85,7 +85,7 @@ public final class Dialect {
     private static void refuseCatalog(JsonNode query) {
         if (Trees.contains(query, node -> CATALOG.contains(Trees.function(node)))) {
             throw new TableException(
-                    "information_schema, pg_catalog and DuckDB's catalog functions do not list Akkord's tables; use show tables, describe, or the metadata of JDBC");
+                    "this part of DuckDB's catalog does not list Akkord's tables; in akkord sql or JDBC, use show tables, describe or information_schema");
         }
     }
 
@@ -124,7 +124,12 @@ public final class Dialect {
         }
     }
 
-    String print(List<JsonNode> expressions) {
+    public String printQuery(JsonNode query) {
+        return askOnce("SELECT json_deserialize_sql(?::JSON)", 1, "{\"statements\": [{\"node\": " + json(query) + "}]}")
+                .get(0);
+    }
+
+    public String print(List<JsonNode> expressions) {
         return askOnce(
                         "SELECT json_deserialize_sql(?::JSON)",
                         1,

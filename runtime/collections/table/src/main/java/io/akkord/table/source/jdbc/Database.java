@@ -4,6 +4,7 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
+import io.akkord.table.internal.jdbc.Outages;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.GivenOptions;
 import java.io.IOException;
@@ -81,11 +82,7 @@ public record Database(
                         .map(text -> said.replace(text, Redaction.MASK))
                         .orElse(said)
                         .replaceAll("\\s+", " ")
-                + (lacksDriver(thrown) ? "; put its jar on the class path of the workers" : "");
-    }
-
-    public static boolean lacksDriver(SQLException thrown) {
-        return String.valueOf(thrown.getMessage()).startsWith("No suitable driver");
+                + (Outages.lacksDriver(thrown) ? "; put its jar on the class path of the workers" : "");
     }
 
     private Optional<String> givenPassword() throws IOException {

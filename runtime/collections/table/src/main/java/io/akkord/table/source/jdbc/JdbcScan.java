@@ -49,7 +49,7 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             Optional<String> narrowed = Optional.empty();
             if (!selection.equals(Selection.ALL) || needed.size() < columns.size()) {
                 try (ResultSet none = statement.executeQuery(JdbcSource.withoutRows(query))) {
-                    requireUnchanged(columns, JdbcColumn.of(none.getMetaData()));
+                    asPlanned(columns, JdbcColumn.of(none.getMetaData()));
                     narrowed = new NarrowedQuery(connection.getMetaData(), none.getMetaData(), columns)
                             .of(query, needed, selection.firstRows() > 0 ? Filter.ALL : selection.filter());
                 }
@@ -66,7 +66,7 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                 } catch (SQLException e) {
                     // A database may evaluate the added filter before a condition of the query that guards a cast or a
                     // division.
-                    if (!String.valueOf(e.getSQLState()).startsWith(DATA_EXCEPTION)) {
+                    if (!isDataException(e)) {
                         throw e;
                     }
                     connection.rollback();
@@ -81,8 +81,9 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
 
     /** @param read which of the table's columns the result has */
     private String stage(ResultSet rows, List<Integer> read, Workspace workspace) throws IOException, SQLException {
-        List<JdbcColumn> own = read.isEmpty() ? List.of() : JdbcColumn.of(rows.getMetaData());
-        requireUnchanged(read.stream().map(columns::get).toList(), own);
+        List<JdbcColumn> own = asPlanned(
+                read.stream().map(columns::get).toList(),
+                read.isEmpty() ? List.of() : JdbcColumn.of(rows.getMetaData()));
         List<Encoding> encodings = new ArrayList<>(Collections.nCopies(columns.size(), Encoding.TEXT));
         for (int i = 0; i < own.size(); i++) {
             encodings.set(read.get(i), own.get(i).encoding());
@@ -100,10 +101,20 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
         }
     }
 
-    private static void requireUnchanged(List<Column> planned, List<JdbcColumn> found) throws SQLException {
-        List<Column> now = found.stream().map(JdbcColumn::column).toList();
+    static boolean isDataException(SQLException thrown) {
+        return String.valueOf(thrown.getSQLState()).startsWith(DATA_EXCEPTION);
+    }
+
+    private static List<JdbcColumn> asPlanned(List<Column> planned, List<JdbcColumn> found) throws SQLException {
+        List<JdbcColumn> typed = found.size() != planned.size()
+                ? found
+                : IntStream.range(0, found.size())
+                        .mapToObj(i -> found.get(i).readAs(planned.get(i).type()))
+                        .toList();
+        List<Column> now = typed.stream().map(JdbcColumn::column).toList();
         if (!now.equals(planned)) {
             throw new SQLException("the columns were " + planned + " and are now " + now + "; create the table again");
         }
+        return typed;
     }
 }

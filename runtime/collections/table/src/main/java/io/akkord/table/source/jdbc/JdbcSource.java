@@ -2,18 +2,22 @@ package io.akkord.table.source.jdbc;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.internal.operand.DatabaseTexts;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -43,13 +47,22 @@ public record JdbcSource(Database database, String query, Split split) {
                                     .map(Integer::valueOf)
                                     .orElse(1)));
         });
-        Relation.Narrowable rows = source.relation(session);
-        return GivenOptions.of(options.given()).flag(PUSHDOWN).orElse(true) ? rows : rows.whole();
+        boolean pushesDown = GivenOptions.of(options.given()).flag(PUSHDOWN).orElse(true);
+        List<Column> declared = session.compute(Task.call(JdbcSource::describeColumns, source, pushesDown)
+                .impure()
+                .before(ClusterFeature.DATABASE_TABLES, () -> Task.call(JdbcSource::describeQuery, source)
+                        .impure()));
+        List<Column> fetched = declared.stream()
+                .map(column -> DatabaseTexts.isFetchedAsText(column) ? new Column(column.name(), "VARCHAR") : column)
+                .toList();
+        Relation.Narrowable narrowable = source.relation(fetched);
+        Relation rows = pushesDown ? narrowable : narrowable.whole();
+        return fetched.equals(declared)
+                ? rows
+                : new Relation.Select(DatabaseTexts.select(declared), Map.of(DatabaseTexts.FETCHED, rows), List.of());
     }
 
-    private Relation.Narrowable relation(Session session) {
-        List<Column> columns =
-                session.compute(Task.call(JdbcSource::describeQuery, this).impure());
+    private Relation.Narrowable relation(List<Column> columns) {
         Task<List<String>> queries = split.partitions() == 1
                 ? Task.literal(List.of(query))
                 : Task.call(JdbcSource::splitQuery, this, columns).impure();
@@ -78,15 +91,23 @@ public record JdbcSource(Database database, String query, Split split) {
         });
     }
 
+    /** @param measures see {@link DeclaredTypes#of} */
+    public static List<Column> describeColumns(JdbcSource source, boolean measures) throws IOException {
+        return source.database.read(
+                connection -> new DeclaredTypes(connection, source.query).of(source.columns(connection), measures));
+    }
+
+    /** Knows only the types that the metadata of JDBC tells. Graphs of earlier cluster versions call it. */
     public static List<Column> describeQuery(JdbcSource source) throws IOException {
-        return source.database.read(connection -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet none = statement.executeQuery(withoutRows(source.query))) {
-                return JdbcColumn.of(none.getMetaData()).stream()
-                        .map(JdbcColumn::column)
-                        .toList();
-            }
-        });
+        return source.database.read(connection ->
+                source.columns(connection).stream().map(JdbcColumn::column).toList());
+    }
+
+    private List<JdbcColumn> columns(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery(withoutRows(query))) {
+            return JdbcColumn.of(none.getMetaData());
+        }
     }
 
     public static List<String> splitQuery(JdbcSource source, List<Column> columns) throws IOException {

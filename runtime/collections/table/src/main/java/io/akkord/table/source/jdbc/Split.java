@@ -1,5 +1,6 @@
 package io.akkord.table.source.jdbc;
 
+import io.akkord.table.internal.jdbc.Dialect;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.GivenOptions;
 import java.math.BigDecimal;
@@ -31,8 +32,10 @@ public record Split(String column, int partitions) {
         String quote = connection.getMetaData().getIdentifierQuoteString().strip();
         String name = quote + by.name().replace(quote, quote + quote) + quote;
         String from = " FROM (" + query + "\n) q";
+        // Infinite times belong to the outer ranges.
+        String finite = isTime(by) && Dialect.of(connection) == Dialect.POSTGRESQL ? " WHERE isfinite(" + name + ")" : "";
         try (Statement statement = connection.createStatement();
-                ResultSet ends = statement.executeQuery("SELECT min(" + name + "), max(" + name + ")" + from)) {
+                ResultSet ends = statement.executeQuery("SELECT min(" + name + "), max(" + name + ")" + from + finite)) {
             ends.next();
             BigDecimal min = position(ends, 1, by);
             BigDecimal span = position(ends, 2, by).subtract(min);

@@ -71,7 +71,9 @@ final class FileFinder {
         if (type.equals("BASE_TABLE")) {
             visitTable(node, known);
         } else if (type.equals("TABLE_FUNCTION")) {
-            visitCall(node);
+            visitCall(node, known);
+        } else if (type.equals("COLUMN_REF")) {
+            visitColumn(node, known);
         } else if (WRITES.matcher(type).matches()) {
             throw noQuery();
         }
@@ -95,6 +97,10 @@ final class FileFinder {
         }
         List<String> parts = parts(table);
         String name = String.join(".", parts);
+        if (parts.size() > 1 && known.stream().anyMatch(name::equalsIgnoreCase)) {
+            replace(table, text.find(location(table), parts, false), name, parts.get(parts.size() - 1));
+            return;
+        }
         boolean isPath =
                 parts.size() == 1 && (name.contains("/") || name.contains(".") || text.isText(location(table), name));
         if ((isPath || FileFormat.ofName(name).isPresent()) && known.stream().noneMatch(name::equalsIgnoreCase)) {
@@ -104,6 +110,18 @@ final class FileFinder {
                     text.find(location(table), parts, false),
                     formatOf(pattern).source(List.of(pattern), virtual.addTo(List.of(), table)),
                     alias(LocalPath.withSlashes(name)));
+        }
+    }
+
+    /** A known table with a qualified name gets its last part as an alias, so its columns lose the other parts. */
+    private void visitColumn(JsonNode column, List<String> known) {
+        List<String> parts = elements(column.path("column_names")).map(JsonNode::asText).toList();
+        for (int length = parts.size() - 1; length > 1; length--) {
+            List<String> table = parts.subList(0, length);
+            if (location(column) > 0 && known.stream().anyMatch(String.join(".", table)::equalsIgnoreCase)) {
+                text.replace(text.find(location(column), table, false), Sql.name(table.get(length - 1)));
+                return;
+            }
         }
     }
 
@@ -124,11 +142,15 @@ final class FileFinder {
                 || FooterSource.FUNCTIONS.contains(name);
     }
 
-    private void visitCall(JsonNode table) throws IOException, SQLException {
+    private void visitCall(JsonNode table, List<String> known) throws IOException, SQLException {
         JsonNode function = table.path("function");
         String called = function.path("function_name").asText();
         String name = called.toLowerCase(Locale.ROOT);
         Optional<FileFormat> format = FileFormat.ofFunction(called);
+        // A session stands in for the engine's catalog functions with tables of the same names.
+        if (name.startsWith("duckdb_") && known.stream().anyMatch(name::equalsIgnoreCase)) {
+            replace(table, text.find(location(table), parts(function), true), name, name);
+        }
         if (!takesFiles(called)) {
             return;
         }
@@ -157,9 +179,12 @@ final class FileFinder {
     }
 
     private void replace(JsonNode table, SqlText.Span span, TableSource source, String alias) {
-        String name = Sql.name(names.computeIfAbsent(source, first -> "file#" + (names.size() + 1)));
+        replace(table, span, names.computeIfAbsent(source, first -> "file#" + (names.size() + 1)), alias);
+    }
+
+    private void replace(JsonNode table, SqlText.Span span, String name, String alias) {
         boolean needsAlias = table.path("alias").asText().isEmpty() && location(table) > 0;
-        text.replace(span, name + (needsAlias ? " AS " + Sql.name(alias) : " "));
+        text.replace(span, Sql.name(name) + (needsAlias ? " AS " + Sql.name(alias) : " "));
     }
 
     private String absolute(String pattern) {

@@ -80,11 +80,6 @@ public final class SqlTokens {
         return IntStream.range(0, size()).anyMatch(at -> is(at + 1, "(") && name(at).equalsIgnoreCase(function));
     }
 
-    /** False only if the text cannot refer to a table of this name. */
-    public boolean mayRead(String table) {
-        return table.contains(".") || IntStream.range(0, size()).anyMatch(at -> name(at).equalsIgnoreCase(table));
-    }
-
     /** Returns a text with blanks in the place of its comments. */
     public static String withoutComments(String text) {
         char[] code = masked(text).toCharArray();

@@ -1,12 +1,11 @@
-package io.akkord.stream.jdbc;
+package io.akkord.table.internal.jdbc;
 
-import io.akkord.stream.value.StreamException;
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 
 /** The kinds of databases whose SQL or transactions differ in a way that matters here. */
-enum Dialect {
+public enum Dialect {
     POSTGRESQL,
     /** Includes MariaDB. */
     MYSQL,
@@ -17,7 +16,7 @@ enum Dialect {
     /** Can be read, which needs only standard queries, but not written. */
     UNKNOWN;
 
-    static Dialect of(Connection connection) throws SQLException {
+    public static Dialect of(Connection connection) throws SQLException {
         return switch (connection.getMetaData().getDatabaseProductName()) {
             case "PostgreSQL" -> POSTGRESQL;
             case "MariaDB", "MySQL" -> MYSQL;
@@ -29,29 +28,18 @@ enum Dialect {
         };
     }
 
-    static Dialect forWriting(Connection connection) throws SQLException {
-        Dialect dialect = of(connection);
-        if (dialect == UNKNOWN) {
-            throw new StreamException("upsert does not know the SQL dialect of "
-                    + connection.getMetaData().getDatabaseProductName()
-                    + ". It supports PostgreSQL, MariaDB, MySQL, SQL Server, H2, SQLite and HSQLDB;"
-                    + " write to other databases with Sink.calling");
-        }
-        return dialect;
-    }
-
     /** Whether any reader may see the rows of open transactions, with the isolation level READ UNCOMMITTED. */
-    boolean showsUncommittedRows() {
+    public boolean showsUncommittedRows() {
         return this == MYSQL || this == SQL_SERVER;
     }
 
     /** Whether the column holds instants, but the driver exchanges them as local times in the zone of the session. */
-    boolean hidesInstants(ResultSetMetaData columns, int column) throws SQLException {
+    public boolean hidesInstants(ResultSetMetaData columns, int column) throws SQLException {
         return this == MYSQL && columns.getColumnTypeName(column).equalsIgnoreCase("TIMESTAMP");
     }
 
     /** Whether a query has failed because its table does not exist. */
-    boolean isMissingTable(SQLException failure) {
+    public boolean isMissingTable(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
         return switch (this) {
             case SQLITE -> String.valueOf(failure.getMessage()).contains("no such table");

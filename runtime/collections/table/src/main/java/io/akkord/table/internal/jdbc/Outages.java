@@ -1,8 +1,8 @@
-package io.akkord.stream.jdbc;
+package io.akkord.table.internal.jdbc;
 
-import io.akkord.table.source.jdbc.Database;
 import java.io.FileNotFoundException;
 import java.security.cert.CertificateException;
+import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells errors that may pass from those that need a change of the settings, the table or the program. */
-final class Outages {
+public final class Outages {
 
     /** The beginnings of SQLSTATE for connections, rollbacks, resources, shutdowns, locks, kills and timeouts. */
     private static final List<String> STATES = List.of("08", "40", "53", "57", "55P03", "70100", "HYT");
@@ -22,12 +22,23 @@ final class Outages {
 
     private Outages() {}
 
-    static boolean mayPass(SQLException thrown) {
+    /** The message of a failed batch quotes all values of a row, and hides the cause behind them. */
+    public static SQLException causeOf(SQLException thrown) {
+        return thrown instanceof BatchUpdateException && thrown.getCause() instanceof SQLException inner
+                ? inner
+                : thrown;
+    }
+
+    public static boolean lacksDriver(SQLException thrown) {
+        return String.valueOf(thrown.getMessage()).startsWith("No suitable driver");
+    }
+
+    public static boolean mayPass(SQLException thrown) {
         String state = String.valueOf(thrown.getSQLState());
         // PostgreSQL's driver says so if it has no password. MySQL uses this state, with a code, for too many
         // connections.
         boolean isRejected = state.equals("08004") && thrown.getErrorCode() == 0;
-        if (isRejected || Database.lacksDriver(thrown) || hasWrongCertificate(thrown)) {
+        if (isRejected || lacksDriver(thrown) || hasWrongCertificate(thrown)) {
             return false;
         }
         // MariaDB's driver calls every error that it does not know transient, even a missing value.

@@ -1,13 +1,13 @@
-package io.akkord.stream.jdbc;
+package io.akkord.table.internal.jdbc;
 
 import io.akkord.formats.json.JsonText;
-import io.akkord.stream.value.StreamException;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSetMetaData;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
@@ -35,34 +35,39 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of a sink's table, which converts values to its type.
+ * A column of a table that is written, which converts values to its type.
  *
  * @param type is a constant of {@link Types}
  * @param hidesInstants see {@link Dialect#hidesInstants}
  */
-record Column(
+public record TargetColumn(
         Dialect dialect,
         String name,
         int type,
         String typeName,
+        int precision,
         int scale,
         boolean isGenerated,
         boolean hidesInstants) {
 
+    /** The type of SQL Server's driver for a timestamp with an offset. */
+    private static final int DATETIMEOFFSET = -155;
+
     private static final Set<Integer> WHOLE = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY);
 
-    static List<Column> allOf(Connection connection, String table) throws SQLException {
-        Dialect dialect = Dialect.forWriting(connection);
-        return Sql.query(connection, "SELECT * FROM " + table + " WHERE 1 = 0", 0, none -> {
+    public static List<TargetColumn> allOf(Connection connection, String table) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        return Statements.query(connection, "SELECT * FROM " + table + " WHERE 1 = 0", 0, none -> {
             ResultSetMetaData all = none.getMetaData();
-            List<Column> columns = new ArrayList<>();
+            List<TargetColumn> columns = new ArrayList<>();
             for (int i = 1; i <= all.getColumnCount(); i++) {
-                columns.add(new Column(
+                columns.add(new TargetColumn(
                         dialect,
                         all.getColumnName(i),
                         all.getColumnType(i),
                         all.getColumnTypeName(i),
+                        all.getPrecision(i),
                         all.getScale(i),
                         all.isAutoIncrement(i),
                         dialect.hidesInstants(all, i)));
@@ -72,7 +77,7 @@ record Column(
     }
 
     /** Returns what an optional holds, the name of a constant, an instant as a time in UTC, or else the value itself. */
-    static @Nullable Object plain(@Nullable Object value) {
+    public static @Nullable Object plain(@Nullable Object value) {
         if (value instanceof Optional<?> optional) {
             return plain(optional.orElse(null));
         } else if (value instanceof OptionalInt optional) {
@@ -90,7 +95,7 @@ record Column(
     }
 
     /** @param value is {@link #plain} */
-    void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
+    public void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
         Object converted = value == null ? null : convert(value);
         if (dialect == Dialect.POSTGRESQL && (converted == null || converted instanceof String)) {
             // The server parses a parameter without a type as it parses a literal for this column.
@@ -103,7 +108,7 @@ record Column(
     }
 
     /** Keys that the column would round could become equal, so that one row would replace another. */
-    void requireExactKey(Object value) {
+    public void requireExactKey(Object value) throws SQLException {
         boolean isRounded = false;
         if (value instanceof OffsetDateTime || value instanceof LocalDateTime) {
             long nanos = ((Temporal) value).getLong(ChronoField.NANO_OF_DAY);
@@ -117,7 +122,7 @@ record Column(
         }
     }
 
-    private Object convert(Object value) {
+    private Object convert(Object value) throws SQLException {
         boolean isPostgres = dialect == Dialect.POSTGRESQL;
         if (value instanceof String || value instanceof byte[]) {
             return value;
@@ -133,7 +138,7 @@ record Column(
         } else if (value instanceof OffsetDateTime time && !isPostgres && takesLocalTimes()) {
             return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
         } else if (value instanceof LocalDateTime time
-                && (isPostgres ? takesLocalTimes() : OffsetType.hasZone(type, typeName))) {
+                && (isPostgres ? takesLocalTimes() : hasZone(type, typeName))) {
             // PostgreSQL's driver would move a time that the zone of this JVM skips. The session is in UTC.
             return time.atOffset(ZoneOffset.UTC);
         } else if (value instanceof UUID id) {
@@ -146,9 +151,13 @@ record Column(
         return dialect == Dialect.MYSQL || type == Types.TIMESTAMP || type == Types.DATE;
     }
 
-    private StreamException rounded(Object value) {
-        return new StreamException("the column " + name + " of type " + typeName + " would round " + value
-                + "; round the value in the stream, or change the type of the column");
+    public static boolean hasZone(int type, String typeName) {
+        return type == Types.TIMESTAMP_WITH_TIMEZONE || type == DATETIMEOFFSET || "timestamptz".equals(typeName);
+    }
+
+    public SQLException rounded(Object value) {
+        return new SQLDataException("the column " + name + " of type " + typeName + " would round " + value
+                + "; round the value before it is written, or change the type of the column");
     }
 
     private static boolean isSequence(Object value) {

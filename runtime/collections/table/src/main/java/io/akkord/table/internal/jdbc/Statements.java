@@ -1,4 +1,4 @@
-package io.akkord.stream.jdbc;
+package io.akkord.table.internal.jdbc;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs single statements. */
-final class Sql {
+public final class Statements {
 
-    interface Reader<T> {
+    public interface Reader<T> {
         T read(ResultSet rows) throws SQLException;
     }
 
-    private Sql() {}
+    private Statements() {}
 
     /** @param maxRows is 0 for all rows */
-    static <T> T query(Connection connection, String sql, int maxRows, Reader<T> reader, Object... values)
+    public static <T> T query(Connection connection, String sql, int maxRows, Reader<T> reader, Object... values)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setMaxRows(maxRows);
@@ -28,7 +28,7 @@ final class Sql {
         }
     }
 
-    static <T> Reader<List<T>> eachRow(Reader<T> row) {
+    public static <T> Reader<List<T>> eachRow(Reader<T> row) {
         return rows -> {
             List<T> all = new ArrayList<>();
             while (rows.next()) {
@@ -38,14 +38,14 @@ final class Sql {
         };
     }
 
-    static int update(Connection connection, String sql, Object... values) throws SQLException {
+    public static int update(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             return statement.executeUpdate();
         }
     }
 
-    static String quote(Connection connection, String name) throws SQLException {
+    public static String quote(Connection connection, String name) throws SQLException {
         String quote = connection.getMetaData().getIdentifierQuoteString().strip();
         return quote + name.replace(quote, quote + quote) + quote;
     }

@@ -1,0 +1,73 @@
+package io.akkord.table.internal.database;
+
+import io.akkord.api.Task;
+import io.akkord.api.internal.Surroundings;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.write.WriteOptions.Mode;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * One write to a table of a database, which commits at most once.
+ *
+ * @param id consists of 32 hexadecimal digits, and belongs to no other write
+ * @param existed whether the table existed when the write began
+ * @param version counts the writes that had been committed to the table when this one began
+ */
+public record DatabaseWrite(TargetTable destination, String id, boolean existed, long version) {
+
+    /** Returns the impure task that begins a write. Its result must be recorded before anything is staged. */
+    public static Task<DatabaseWrite> beginning(TargetTable destination) {
+        return Transactions.patiently(
+                Task.call(DatabaseWrite::begin, destination).impure());
+    }
+
+    /** Draws an id, and removes what dead writes have left. It leaves nothing behind that would need a clean-up. */
+    public static DatabaseWrite begin(TargetTable destination) throws IOException {
+        try (Transactions database = Transactions.open(destination.database())) {
+            String id = Surroundings.uniqueId().toString().replace("-", "");
+            DatabaseWrite write = database.change("beginning a write", sql -> {
+                long version = new TableVersion(sql, destination.table()).current();
+                return new DatabaseWrite(
+                        destination, id, sql.columnsOf(destination.table()).isPresent(), version);
+            });
+            if (write.existed && destination.mode() == Mode.CREATE) {
+                throw write.exists();
+            }
+            WriteState.removeLeftovers(database);
+            return write;
+        }
+    }
+
+    /** Returns a task that calls {@link #settle}, and waits while the database is unavailable. */
+    public Task<Optional<Long>> settling() {
+        return Transactions.patiently(Task.call(DatabaseWrite::settle, this).effect());
+    }
+
+    /**
+     * Returns the number of rows if this write was committed. After an empty answer it can never commit. Its staging table is
+     * dropped in both cases. This method must be called in a task.
+     *
+     * @throws IOException if the database is unavailable, so that the answer is unknown
+     * @throws TableException if the database refuses the question, which leaves the answer unknown too
+     */
+    public Optional<Long> settle() throws IOException {
+        try (Transactions database = Transactions.open(destination.database(), Transactions.COMMIT_LIMIT)) {
+            return state().settle(database);
+        }
+    }
+
+    WriteState state() {
+        return new WriteState(id);
+    }
+
+    TableException exists() {
+        return new TableException(
+                destination + " exists; choose another name, or call append(), overwrite() or merge(keys)");
+    }
+
+    TableException overtaken() {
+        return new TableException(destination + " was changed by another write after this one began, so it was not"
+                + " overwritten; run the job again");
+    }
+}

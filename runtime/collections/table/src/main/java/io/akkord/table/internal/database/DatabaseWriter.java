@@ -1,0 +1,103 @@
+package io.akkord.table.internal.database;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.Operation0;
+import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.RuntimeSession;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
+import io.akkord.table.engine.Sink;
+import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.internal.jdbc.Identifiers;
+import io.akkord.table.query.Query;
+import io.akkord.table.query.Runner;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
+import io.akkord.table.source.jdbc.Database;
+import io.akkord.table.stage.Output;
+import io.akkord.table.value.Names;
+import io.akkord.table.write.WriteOptions;
+import io.akkord.table.write.WriteOptions.Mode;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Builds and runs the graphs of a {@link DatabaseWrite}, on the client. */
+public record DatabaseWriter(TargetTable destination) {
+
+    /** Stages each partition in a task of its own, so that an outage of the database does not repeat the query. */
+    public record Committed(DatabaseWrite write, List<Column> columns, String zone) implements Output<Partition, Long> {
+        @Override
+        public Sink<Partition> sink() {
+            return new Rows.Keep();
+        }
+
+        @Override
+        public Task<Long> of(List<Task<Partition>> partitions) {
+            Task<Staging> staging = Transactions.patiently(
+                    Task.call(Staging::open, write, columns, zone).impure());
+            List<Task<Staging.Part>> parts = partitions.stream()
+                    .map(rows -> Transactions.patiently(
+                            Task.combine(Staging::add, staging, rows).impure()))
+                    .toList();
+            return Transactions.patiently(
+                    Task.combine(Staging::commit, staging, Task.gather(parts)).effect());
+        }
+    }
+
+    /** Removes the staged rows of a write that is cancelled. */
+    public record CleanUp(DatabaseWrite write) implements Operation0<Task<?>> {
+        @Override
+        public Task<?> apply() {
+            return write.settling();
+        }
+    }
+
+    public static DatabaseWriter of(String url, String table, JdbcOptions login, WriteOptions options) {
+        refuse(options.mode() == Mode.REPLACE_WHERE, options.mode().method(), "use merge(keys) or overwrite()");
+        refuse(options.addsColumns(), "mergeSchema()", "add the columns with ALTER TABLE");
+        refuse(!options.partitionColumns().isEmpty(), "partitionBy(columns)", "create a partitioned table first");
+        refuse(options.escapesFormulas(), "escapeFormulas()", "it is meant for CSV and TSV");
+        Database database = GivenOptions.read(login.given(), given -> Database.of(url, given));
+        return new DatabaseWriter(
+                new TargetTable(database, Identifiers.requireTable(table), options.mode(), options.keys()));
+    }
+
+    private static void refuse(boolean isChosen, String option, String advice) {
+        if (isChosen) {
+            throw new TableException("a database table cannot be written with " + option + "; " + advice);
+        }
+    }
+
+    /** Returns the number of rows. */
+    public long write(Runner runner, Supplier<Query> planning) {
+        requireSupport(runner);
+        // The write begins before its inputs are read, so that an overwrite detects every commit that they lack.
+        DatabaseWrite write =
+                runner.step("begin").compute(runner.labels().step("prepare"), DatabaseWrite.beginning(destination));
+        return commit(runner, write, planning.get());
+    }
+
+    private static void requireSupport(Runner runner) {
+        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.DATABASE_TABLES)) {
+            throw new TableException(ClusterFeature.DATABASE_TABLES.refusal("writing a table to a database"));
+        }
+    }
+
+    private long commit(Runner runner, DatabaseWrite write, Query query) {
+        destination.keys().forEach(key -> Names.require(key, Names.of(query.columns()), "the table"));
+        Committed output =
+                new Committed(write, query.columns(), runner.context().zone().getId());
+        try {
+            return runner.compute(query.run(output).onCancel(new CleanUp(write)));
+        } catch (TableException failed) {
+            try {
+                runner.unnamed().compute(runner.labels().step("clean up"), write.settling());
+            } catch (AkkordException also) {
+                failed.addSuppressed(also);
+            }
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.akkord.table.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The table {@code akkord_batches}, which holds one number for each series of writes. A transaction that changes the number
+ * together with the user's rows happens once, and excludes others of its series until it ends.
+ */
+public record Batches(Connection connection) {
+    private static final String TABLE = "akkord_batches";
+
+    /** Adds a series unless it exists. This may end the transaction, so it comes before all other changes. */
+    public void enrol(String series, long number) throws SQLException {
+        try {
+            Optional<List<Long>> found = find(series);
+            // The table is only created if it is missing, because that needs another privilege.
+            if (found.isEmpty()) {
+                Statements.update(
+                        connection,
+                        Dialect.of(connection).createIfMissing(TABLE)
+                                + " (series VARCHAR(100) PRIMARY KEY, batch BIGINT NOT NULL)");
+            }
+            if (found.orElse(List.of()).isEmpty()) {
+                Statements.update(connection, "INSERT INTO " + TABLE + " VALUES (?, ?)", series, number);
+                connection.commit();
+            }
+        } catch (SQLException e) {
+            // These states mean that the row, the table or its type exists.
+            if (String.valueOf(e.getSQLState()).matches("23...|42P07|42710")) {
+                throw new SQLTransientException("another writer has started concurrently: " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    /** Rolls the transaction back if the table does not exist. */
+    public OptionalLong numberOf(String series) throws SQLException {
+        return find(series).orElse(List.of()).stream()
+                .mapToLong(Long::longValue)
+                .findFirst();
+    }
+
+    /** Sets the number if it is now within the bounds, which are inclusive, and returns whether it was. */
+    public boolean replace(String series, long least, long most, long number) throws SQLException {
+        String sql = "UPDATE " + TABLE + " SET batch = ? WHERE series = ? AND batch >= ? AND batch <= ?";
+        return Statements.update(connection, sql, number, series, least, most) > 0;
+    }
+
+    public void increment(String series) throws SQLException {
+        Statements.update(connection, "UPDATE " + TABLE + " SET batch = batch + 1 WHERE series = ?", series);
+    }
+
+    /** Returns nothing if the table does not exist. */
+    private Optional<List<Long>> find(String series) throws SQLException {
+        String sql = "SELECT batch FROM " + TABLE + " WHERE series = ?";
+        try {
+            return Optional.of(Statements.query(connection, sql, 0, Statements.eachRow(row -> row.getLong(1)), series));
+        } catch (SQLException unreadable) {
+            if (!Dialect.of(connection).isMissingTable(unreadable)) {
+                throw unreadable;
+            }
+            connection.rollback();
+            return Optional.empty();
+        }
+    }
+}
