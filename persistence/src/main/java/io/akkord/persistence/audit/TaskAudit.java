@@ -104,7 +104,7 @@ final class TaskAudit {
                     !isImpure(task), AuditRule.IMPURE_ONCE, () -> name(task) + " is impure but was recomputed");
             findings.require(
                     digests.getOrDefault(task, digest) == digest
- || (task < graph.taskCount() && !graph.mustRepeatResult(task)),
+                            || (task < graph.taskCount() && !graph.mustRepeatResult(task)),
                     AuditRule.SAME_RESULT,
                     () -> name(task) + " has a different result than when it was recorded");
         }

@@ -1,6 +1,5 @@
 package io.akkord.storage;
 
-import java.time.Instant;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Guard;
@@ -15,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

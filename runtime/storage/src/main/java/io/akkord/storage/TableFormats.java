@@ -121,7 +121,9 @@ public final class TableFormats {
         String cannotBeWritten() {
             return described()
                     + ". Plain files would damage the table"
-                    + (format == Format.DELTA ? ", which write().delta(url) can change" : ", and Akkord cannot write that format")
+                    + (format == Format.DELTA
+                            ? ", which write().delta(url) can change"
+                            : ", and Akkord cannot write that format")
                     + ". Write to another directory, or delete the table first if it is no longer needed";
         }
 

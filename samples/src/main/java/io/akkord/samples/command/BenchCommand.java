@@ -1,6 +1,5 @@
 package io.akkord.samples.command;
 
-import io.akkord.samples.bench.table.DeltaBenchCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.FirstResultCommand;
@@ -30,6 +29,7 @@ import io.akkord.samples.bench.sharing.SharingCommand;
 import io.akkord.samples.bench.state.StateBenchCommand;
 import io.akkord.samples.bench.steps.StepsCommand;
 import io.akkord.samples.bench.stream.StreamBenchCommand;
+import io.akkord.samples.bench.table.DeltaBenchCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
 import picocli.CommandLine.Command;

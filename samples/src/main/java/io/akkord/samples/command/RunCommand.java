@@ -1,10 +1,10 @@
 package io.akkord.samples.command;
 
-import io.akkord.samples.daily.DailyCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.arrays.MatmulCommand;
 import io.akkord.samples.arrays.RowsCommand;
+import io.akkord.samples.daily.DailyCommand;
 import io.akkord.samples.drill.CrawlCommand;
 import io.akkord.samples.drill.DrillCommand;
 import io.akkord.samples.drill.FailoverCommand;

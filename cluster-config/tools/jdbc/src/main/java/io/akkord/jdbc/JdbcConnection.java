@@ -165,11 +165,7 @@ final class JdbcConnection extends JdbcObject<Connection> {
             case "getClientInfo" -> arguments.length == 0 ? new Properties() : null;
             case "getCatalog" -> InformationSchema.CATALOG;
             case "getSchema" -> InformationSchema.SCHEMA;
-            case "setCatalog",
-                    "setSchema",
-                    "setClientInfo",
-                    "setHoldability",
-                    "setReadOnly" -> null;
+            case "setCatalog", "setSchema", "setClientInfo", "setHoldability", "setReadOnly" -> null;
             case "setTransactionIsolation", "commit", "rollback", "beginRequest", "endRequest" -> null;
             default -> super.otherwise(method, arguments);
         };

@@ -195,11 +195,9 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
                 .map(column -> column.split(":"))
                 .map(column -> new Column(column[0], column.length > 1 ? column[1] : "VARCHAR"))
                 .toList();
-        return JdbcResultSet.of(
-                columns,
-                rows.map(row -> Names.of(columns).stream()
-                        .map(name -> row.containsKey(name) ? row.get(name) : PLACE.get(name))
-                        .toList()));
+        return JdbcResultSet.of(columns, rows.map(row -> Names.of(columns).stream()
+                .map(name -> row.containsKey(name) ? row.get(name) : PLACE.get(name))
+                .toList()));
     }
 
     @Override

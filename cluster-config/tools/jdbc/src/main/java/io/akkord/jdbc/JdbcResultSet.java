@@ -38,7 +38,12 @@ final class JdbcResultSet extends JdbcObject<ResultSet> {
     private @Nullable SQLWarning warning;
 
     /** @param labelled are the columns as the metadata shows them; a repeated label finds its first column */
-    JdbcResultSet(List<Column> columns, List<Column> labelled, Cursor cursor, JdbcValues values, @Nullable JdbcStatement statement) {
+    JdbcResultSet(
+            List<Column> columns,
+            List<Column> labelled,
+            Cursor cursor,
+            JdbcValues values,
+            @Nullable JdbcStatement statement) {
         super(ResultSet.class);
         this.columns = columns;
         this.cursor = cursor;
@@ -49,7 +54,8 @@ final class JdbcResultSet extends JdbcObject<ResultSet> {
 
     /** A result that no statement has made. */
     static ResultSet of(List<Column> columns, Stream<List<?>> rows) {
-        return new JdbcResultSet(columns, columns, new Cursor(rows, new Cancellation(0)), new JdbcValues(ZoneOffset.UTC), null)
+        return new JdbcResultSet(
+                        columns, columns, new Cursor(rows, new Cancellation(0)), new JdbcValues(ZoneOffset.UTC), null)
                 .proxy;
     }
 

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /** Translates the parameters and escapes of JDBC to Akkord's SQL. */
 final class JdbcSyntax {
     /** A struct such as {@code {d : 1}} has a colon after its first word. */
-    private static final Pattern MARK = Pattern.compile("(?i)\\{\\s*(d|t|ts|fn|oj|escape|limit)\\b(?!\\s*:)|(?:\\?|(?<![\\w$])\\$)([1-9]\\d{0,3})\\b|[?{}]");
+    private static final Pattern MARK = Pattern.compile(
+            "(?i)\\{\\s*(d|t|ts|fn|oj|escape|limit)\\b(?!\\s*:)|(?:\\?|(?<![\\w$])\\$)([1-9]\\d{0,3})\\b|[?{}]");
 
     private static final Map<String, String> ESCAPES =
             Map.of("d", " DATE ", "t", " TIME ", "ts", " TIMESTAMP ", "escape", " ESCAPE ", "limit", " LIMIT ");
@@ -41,7 +42,10 @@ final class JdbcSyntax {
             translated.append(sql, start, mark.start());
             if (mark.group(2) != null) {
                 hasNumbers = true;
-                translated.append(" {").append(Integer.parseInt(mark.group(2)) - 1).append("} ");
+                translated
+                        .append(" {")
+                        .append(Integer.parseInt(mark.group(2)) - 1)
+                        .append("} ");
             } else if (mark.group().equals("?")) {
                 translated.append(" {").append(parameters++).append("} ");
             } else if (mark.group().equals("}")) {

@@ -1,9 +1,9 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.TimesOfTexts;
 import io.akkord.table.value.Printable;
 import io.akkord.table.value.SqlType;
+import io.akkord.table.value.TimesOfTexts;
 import io.akkord.table.value.ToJava;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -101,7 +101,8 @@ final class JdbcValues {
     }
 
     @Nullable
-    Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar) throws SQLException {
+    Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar)
+            throws SQLException {
         if (value == null) {
             return type.isPrimitive() ? convert(0, column, type, calendar) : null;
         } else if (type == String.class) {

@@ -25,7 +25,8 @@ record NestedText(Function<Object, String> scalar) {
             return "{"
                     + Sql.list(
                             map.entrySet(),
-                            entry -> inner(entry.getKey(), type.child(0)) + "=" + inner(entry.getValue(), type.child(1)))
+                            entry ->
+                                    inner(entry.getKey(), type.child(0)) + "=" + inner(entry.getValue(), type.child(1)))
                     + "}";
         } else if (value instanceof Map<?, ?> struct) {
             List<String> names = type.names();

@@ -32,18 +32,20 @@ class BrowsingTest extends WithConnection {
                 .isEmpty();
         assertThat(column(about.getColumns("memory", "main", "all_sales", "%"), "COLUMN_NAME"))
                 .containsExactly("city", "price", "day");
-        assertThat(texts(
-                        connection,
-                        "select concat_ws(' ', table_type, column_name, data_type) x from information_schema.tables"
-                                + " join information_schema.columns c using (table_name) where c.table_catalog ="
-                                + " current_database() and c.table_schema = current_schema() order by ordinal_position"))
+        assertThat(
+                        texts(
+                                connection,
+                                "select concat_ws(' ', table_type, column_name, data_type) x from information_schema.tables"
+                                        + " join information_schema.columns c using (table_name) where c.table_catalog ="
+                                        + " current_database() and c.table_schema = current_schema() order by ordinal_position"))
                 .containsExactly("VIEW city VARCHAR", "VIEW price DOUBLE", "VIEW day DATE");
         assertThat(texts(connection, "select constraint_name x from information_schema.table_constraints"))
                 .isEmpty();
-        assertThat(texts(
-                        connection,
-                        "select duckdb_views.view_name || count(*) x from duckdb_views() join duckdb_columns() c"
-                                + " on c.table_name = view_name where not c.internal and c.is_nullable group by view_name"))
+        assertThat(
+                        texts(
+                                connection,
+                                "select duckdb_views.view_name || count(*) x from duckdb_views() join duckdb_columns() c"
+                                        + " on c.table_name = view_name where not c.internal and c.is_nullable group by view_name"))
                 .containsExactly("all_sales3");
     }
 

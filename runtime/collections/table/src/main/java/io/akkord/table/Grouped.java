@@ -1,19 +1,19 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Names;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.function.GroupFunction;
 import io.akkord.table.internal.convert.InferredRows;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.value.ClassToken;
+import io.akkord.table.value.Names;
 import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -72,10 +72,14 @@ public final class Grouped {
     public <T, R extends Record> Table flatMapGroups(
             Class<T> type, Class<R> result, Operation2<Row, List<T>, Iterable<R>> function) {
         if (InferredRows.needsValues(result)) {
-            throw new TableException("the class " + result.getSimpleName()
-                    + " does not tell the columns of the result; pass them instead, as in \"city VARCHAR, total DOUBLE\"");
+            throw new TableException(
+                    "the class " + result.getSimpleName()
+                            + " does not tell the columns of the result; pass them instead, as in \"city VARCHAR, total DOUBLE\"");
         }
-        return mapped(type, InferredRows.struct(TypeInference.columns(result, List.of())).toString(), function);
+        return mapped(
+                type,
+                InferredRows.struct(TypeInference.columns(result, List.of())).toString(),
+                function);
     }
 
     /**
@@ -101,7 +105,9 @@ public final class Grouped {
                 ? "NULL"
                 : "struct_pack(" + Sql.list(names.size(), i -> Sql.name(names.get(i)) + " := key" + i) + ")";
         return table.derived(input -> collected(input, type))
-                .select(Exprs.expr("unnest({0}, max_depth := 2)", call.apply(new Expr(BoundSql.of(key), "key", Expr.Form.OTHER), Exprs.col("members"))));
+                .select(Exprs.expr(
+                        "unnest({0}, max_depth := 2)",
+                        call.apply(new Expr(BoundSql.of(key), "key", Expr.Form.OTHER), Exprs.col("members"))));
     }
 
     /** Returns a row for each group, with its keys and the list of its rows. */
@@ -109,7 +115,8 @@ public final class Grouped {
         List<String> needed = GroupFunction.columnsFor(type, input.names());
         List<Expr> all = new ArrayList<>();
         keys.forEach(key -> all.add(key.as("key" + all.size())));
-        List<Expr> group = new ArrayList<>(all.stream().map(key -> Exprs.col(key.toString())).toList());
+        List<Expr> group = new ArrayList<>(
+                all.stream().map(key -> Exprs.col(key.toString())).toList());
         all.add(Exprs.struct(needed.toArray(String[]::new)).as("member"));
         group.add(Exprs.expr("list(member ORDER BY " + Table.POSITION + ")").as("members"));
         ColumnUse use = type == Row.class ? ColumnUse.LISTED_AND_READ : ColumnUse.NAMED;

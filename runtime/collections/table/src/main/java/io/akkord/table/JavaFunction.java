@@ -5,11 +5,11 @@ import io.akkord.api.Portable;
 import io.akkord.api.Task;
 import io.akkord.table.function.DeclaredBinding;
 import io.akkord.table.function.FunctionBinding;
-import io.akkord.table.value.Names;
 import io.akkord.table.function.Signature;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.ClassToken;
+import io.akkord.table.value.Names;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +40,12 @@ public final class JavaFunction {
     static JavaFunction of(Runner runner, Operation function, Class<?> result, Class<?>... parameters) {
         Signature signature = new Signature(
                 Portable.of(function), Stream.of(parameters).map(ClassToken::of).toList(), ClassToken.of(result));
-        return new JavaFunction(new FunctionBinding(
-                Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))),
-                signature,
-                false), null);
+        return new JavaFunction(
+                new FunctionBinding(
+                        Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))),
+                        signature,
+                        false),
+                null);
     }
 
     /**
@@ -93,9 +95,10 @@ public final class JavaFunction {
             return new BoundSql(binding.name(), List.of(new DeclaredBinding(binding, resultType)));
         }
         if (binding.signature().needsDeclaredResult()) {
-            throw new TableException("the class " + binding.signature().result().type().getSimpleName()
-                    + " does not tell the type of the function's result; declare it, as in returning(\"VARCHAR[]\"),"
-                    + " or return an array or a record");
+            throw new TableException(
+                    "the class " + binding.signature().result().type().getSimpleName()
+                            + " does not tell the type of the function's result; declare it, as in returning(\"VARCHAR[]\"),"
+                            + " or return an array or a record");
         }
         return new BoundSql(binding.name(), List.of(binding));
     }

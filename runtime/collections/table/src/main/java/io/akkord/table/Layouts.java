@@ -29,14 +29,8 @@ final class Layouts {
         return with(table, new Layout(Names.requireDistinct(List.of(columns)), 0, false));
     }
 
-    /**
-     * Returns the table, arranged so that a write which is partitioned by these columns makes few files of a sensible size. This
-     * takes an adaptive plan. A table that the user has just repartitioned stays as it is.
-     */
     static Table forPartitionedWrite(Table table, List<String> columns) {
-        boolean isChosen = table.relation instanceof Relation.EachPartition each
-                && Layout.of(each.sql()).isPresent();
-        return columns.isEmpty() || isChosen ? table : with(table, new Layout(columns, 0, true));
+        return new Table(table.runner, table.relation.forPartitionedWrite(columns), table.heading);
     }
 
     /** Plans {@link #forPartitionedWrite}, unless an earlier release has begun this write, and so recorded it without a layout. */

@@ -7,17 +7,17 @@ import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Relation;
 import io.akkord.table.query.Runner;
 import io.akkord.table.query.SchemaCache;
+import io.akkord.table.query.SourceLabels;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.LinkedHashMap;
-import io.akkord.table.query.SourceLabels;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -205,7 +205,8 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if the column does not exist, or another column already has the new name
      */
     public Table rename(String column, String name) {
-        return edited((table, all) -> all.set(table.indexOf(column), Exprs.col(column).as(name)));
+        return edited(
+                (table, all) -> all.set(table.indexOf(column), Exprs.col(column).as(name)));
     }
 
     /**
@@ -569,7 +570,8 @@ public sealed class Table extends TableActions permits CachedTable {
     @Override
     public String toString() {
         List<String> sources = SourceLabels.of(relation);
-        return "Table" + heading.described().map(columns -> "[" + shown(columns) + "]").orElse("")
+        return "Table"
+                + heading.described().map(columns -> "[" + shown(columns) + "]").orElse("")
                 + runner.name().map(name -> " named " + name).orElse("")
                 + (sources.isEmpty() ? " from SQL" : " from " + shown(sources));
     }
@@ -611,12 +613,14 @@ public sealed class Table extends TableActions permits CachedTable {
 
     private Table edited(BiConsumer<Table, List<Expr>> edit) {
         return derived(table -> {
-            List<Expr> all = new ArrayList<>(table.names().stream().map(Exprs::col).toList());
+            List<Expr> all =
+                    new ArrayList<>(table.names().stream().map(Exprs::col).toList());
             edit.accept(table, all);
             return new Table(
                     runner,
                     table.select(all, "", ColumnUse.LISTED).relation,
-                    SchemaCache.ofNames(Names.requireDistinct(all.stream().map(Expr::toString).toList())));
+                    SchemaCache.ofNames(Names.requireDistinct(
+                            all.stream().map(Expr::toString).toList())));
         });
     }
 

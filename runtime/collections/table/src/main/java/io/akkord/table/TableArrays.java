@@ -5,14 +5,14 @@ import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
 import io.akkord.array.DType;
+import io.akkord.table.internal.convert.ArrayRows;
 import io.akkord.table.query.Query;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.SqlType;
-import io.akkord.table.write.BlockSink;
-import io.akkord.table.internal.convert.ArrayRows;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
+import io.akkord.table.write.BlockSink;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class TableArrays {
      * Table squares = TableArrays.table(Tables.in(akkord), io.akkord.array.Create.arange(6).reshape(3, 2), "x", "y");
      * }</pre>
      *
-     * @param columns a name for each column; without any, the names are {@code column0}, {@code column1} and so on
+     * @param columns a name for each column; without any, the names are "column0", "column1" and so on
      * @throws TableException if the array is complex, has no column or more than two axes, or the names do not match
      */
     public static Table table(Tables tables, Chunked array, String... columns) {
@@ -119,11 +119,12 @@ public final class TableArrays {
         long width = shape.length == 2 ? shape[1] : 1;
         if (shape.length == 0 || shape.length > 2 || width == 0 || width > MOST_COLUMNS) {
             throw new TableException("an array of the shape " + Arrays.toString(shape)
-                    + " cannot become a table; reshape it to a vector, or a matrix of 1 to " + MOST_COLUMNS + " columns");
+                    + " cannot become a table; reshape it to a vector, or a matrix of 1 to " + MOST_COLUMNS
+                    + " columns");
         }
         if (columns.length > 0 && columns.length != width) {
-            throw new TableException(
-                    "the array has " + width + " columns, but the names are " + List.of(columns) + "; give one for each");
+            throw new TableException("the array has " + width + " columns, but the names are " + List.of(columns)
+                    + "; give one for each");
         }
         String type = ArrayRows.columnType(array.dtype());
         List<Column> all = IntStream.range(0, (int) width)

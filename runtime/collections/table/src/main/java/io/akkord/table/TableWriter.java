@@ -1,12 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.lakewrite.DeltaWrites;
-import io.akkord.table.format.DeltaCommit;
-import java.util.Map;
-import io.akkord.table.query.Relation;
-import io.akkord.table.query.Runner;
-import org.jspecify.annotations.Nullable;
-import io.akkord.table.write.WriteOptions.Condition;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Compression;
@@ -14,13 +7,17 @@ import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Sql;
-import io.akkord.table.internal.job.Job;
+import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.database.DatabaseWriter;
+import io.akkord.table.internal.job.FolderDestination;
+import io.akkord.table.internal.job.Job;
+import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.Relation;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
@@ -29,23 +26,25 @@ import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.table.value.Extent;
 import io.akkord.table.value.Names;
 import io.akkord.table.write.FilePiece;
-import io.akkord.table.internal.job.FolderDestination;
 import io.akkord.table.write.OutputFile;
 import io.akkord.table.write.PartSink;
 import io.akkord.table.write.SingleFile;
 import io.akkord.table.write.WriteOptions;
+import io.akkord.table.write.WriteOptions.Condition;
 import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a table to a directory, a single file or an output stream. Obtain a writer from {@link TableActions#write}.
+ * Writes a table to a directory, a Delta Lake table, a database, a single file or an output stream. Obtain a writer from {@link TableActions#write}.
  *
  * <p>Files and directories are committed atomically: Akkord's readers see either the complete output or none of it,
  * even if a process crashes. Writers are immutable, so each configuration method returns a new writer.
@@ -73,8 +72,8 @@ public final class TableWriter {
      * destination that is already in use is rejected.
      *
      * <p>With {@link #partitionBy}, all subdirectories are replaced, including those for which the table has no rows.
-     * There is no append mode. To add or replace one partition, drop the partition columns and write to that
-     * partition's subdirectory, such as {@code sales/city=Ulm}.
+     * To add or replace one partition of a plain directory, drop the partition columns and write to that partition's
+     * subdirectory, such as {@code sales/city=Ulm}. A Delta Lake table has {@link #append} and {@link #replaceWhere}.
      */
     public TableWriter overwrite() {
         return in(Mode.OVERWRITE, List.of(), Condition.ALWAYS);
@@ -89,7 +88,8 @@ public final class TableWriter {
      * Returns a writer that replaces the rows of a Delta Lake table or a database table whose keys equal those of a new
      * row, and adds the other new rows. This is also known as an upsert. The table is created if it is missing.
      *
-     * <p>The write fails if two new rows have the same key, or if a key of a new row is NULL.
+     * <p>The write fails if two new rows have the same key, or if a key of a new row is NULL. As in SQL, each of several
+     * old rows with one key is updated.
      *
      * @param key the first column of the key
      * @param more further columns of the key
@@ -129,8 +129,8 @@ public final class TableWriter {
     }
 
     static Condition condition(Runner runner, String sql, @Nullable Object[] arguments) {
-        Relation.Select bound = runner.context()
-                .withMacros(Exprs.expr(sql, arguments).sql().over(Map.of(), ColumnUse.ANY));
+        Relation.Select bound =
+                runner.context().withMacros(Exprs.expr(sql, arguments).sql().over(Map.of(), ColumnUse.ANY));
         return new Condition(bound.sql(), bound.bindings());
     }
 
@@ -223,8 +223,7 @@ public final class TableWriter {
      * @see DeltaTable
      */
     public DeltaCommit delta(String url) {
-        return DeltaWrites.load().write(table.runner, url, table.relation, options, (rows, keys) -> keys.isEmpty() ? rows : new Table(table.runner.unnamed(), rows)
-                .orderBy(keys.stream().map(key -> Exprs.col(key).asc()).toArray(SortOrder[]::new)).relation);
+        return DeltaWrites.load().write(table.runner, url, table.relation, options);
     }
 
     /**
@@ -287,7 +286,8 @@ public final class TableWriter {
      * @throws IllegalArgumentException if the name is not a plain, quoted or schema-qualified SQL identifier
      */
     public long jdbc(String url, String name, JdbcOptions login) {
-        return DatabaseWriter.of(url, name, login, options).write(table.runner, table::plan);
+        return DatabaseWriter.of(url, name, login, options)
+                .write(table.runner, attempt -> table.in(attempt).plan());
     }
 
     /**

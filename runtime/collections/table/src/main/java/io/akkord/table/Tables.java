@@ -443,9 +443,7 @@ public final class Tables {
     }
 
     private Table given(List<?> records, Class<?> type) {
-        return type == Row.class
-                ? inferred(records, type)
-                : given(records, type, TypeInference.columns(type, records));
+        return type == Row.class ? inferred(records, type) : given(records, type, TypeInference.columns(type, records));
     }
 
     private Table given(List<?> records, Class<?> type, List<Column> columns) {

@@ -46,7 +46,8 @@ class ConversionsTest extends WithTables {
         assertThat(tables.of(letters).schema()).hasToString("[value VARCHAR]");
         assertThat(tables.of(letters.frequencies()).orderBy("first").rows())
                 .hasToString("[{first=a, second=2}, {first=b, second=1}]");
-        assertThat(lines(tables.of(people.toBag(Person.class).groupBy(person -> person.id() < 2)).where("first")))
+        assertThat(lines(tables.of(people.toBag(Person.class).groupBy(person -> person.id() < 2))
+                        .where("first")))
                 .containsExactly("true [{id=1, name=Ada}]");
         assertRefused(() -> tables.of(letters.filter(String::isEmpty)), "without any value");
     }
@@ -64,7 +65,8 @@ class ConversionsTest extends WithTables {
                     .containsExactly("1 100.000 1.0 NULL", "1099511627776 0.125 0.5 NULL", "NULL NULL NULL [x]");
         }
         assertRefused(() -> tables.of(bags.of(List.of(Map.of("id", 1), Map.of("id", "1")), 2)), "\"id\" mixes");
-        assertRefused(() -> tables.ofMaps(List.of(Map.of("id", 0.5), Map.of("id", Long.MAX_VALUE))), "not a valid Double");
+        assertRefused(
+                () -> tables.ofMaps(List.of(Map.of("id", 0.5), Map.of("id", Long.MAX_VALUE))), "not a valid Double");
         assertRefused(() -> tables.ofMaps(List.of(Map.of("id", 1), Map.of("ID", 2))), "two columns");
     }
 
@@ -77,7 +79,9 @@ class ConversionsTest extends WithTables {
             assertThat(TableArrays.matrix(each, DType.DOUBLE).compute(session))
                     .isEqualTo(Block.of(new double[] {1, 2, nan, 4, nan, nan, nan, 5}, 2, 4));
         }
-        assertThat(TableArrays.matrix(table.select("a"), DType.FLOAT).compute(session).floats())
+        assertThat(TableArrays.matrix(table.select("a"), DType.FLOAT)
+                        .compute(session)
+                        .floats())
                 .containsExactly(1, Float.NaN);
         assertThatThrownBy(() -> TableArrays.matrix(table, DType.INT).compute(session))
                 .hasMessageContaining("NULL is not a valid int");
@@ -92,7 +96,8 @@ class ConversionsTest extends WithTables {
 
         assertThat(table.schema()).hasToString("[x BIGINT, y BIGINT]");
         assertThat(TableArrays.matrix(table, DType.LONG).compute(session)).isEqualTo(matrix.compute(session));
-        assertThat(TableArrays.table(tables, Create.linspace(0, 1, 3).greater(0.2)).rows())
+        assertThat(TableArrays.table(tables, Create.linspace(0, 1, 3).greater(0.2))
+                        .rows())
                 .hasToString("[{column0=false}, {column0=true}, {column0=true}]");
         assertThat(lines(TableArrays.table(tables, TableArrays.matrix(orders.select("discount"), DType.FLOAT))))
                 .containsExactly("0.5", "0.0", "0.25", "NaN", "0.0");

@@ -32,9 +32,15 @@ class EverydayMethodsTest extends WithTables {
     void theFirstRowOfEachKeyIsKept() {
         assertThat(numbered().dropDuplicates("key").select("id").toList(int.class))
                 .containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6);
-        assertThat(numbered().orderBy("id desc").dropDuplicates("KEY").select("id").toList(int.class))
+        assertThat(numbered()
+                        .orderBy("id desc")
+                        .dropDuplicates("KEY")
+                        .select("id")
+                        .toList(int.class))
                 .containsExactlyInAnyOrder(293, 294, 295, 296, 297, 298, 299);
-        assertThat(lines(orders.dropDuplicates("customer", "day").dropDuplicates("day").select("day")))
+        assertThat(lines(orders.dropDuplicates("customer", "day")
+                        .dropDuplicates("day")
+                        .select("day")))
                 .containsExactlyInAnyOrder("mon", "tue");
         assertRefused(orders.dropDuplicates("custom")::rows, "custom");
     }
@@ -97,20 +103,27 @@ class EverydayMethodsTest extends WithTables {
 
     @Test
     void aFunctionMayGiveAnyNumberOfRecordsForAGroup() {
-        assertThat(lines(orders.groupBy("customer").flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running)))
+        assertThat(lines(orders.groupBy("customer")
+                        .flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running)))
                 .containsExactlyInAnyOrder("1 250.0", "2 410.0");
-        assertThat(lines(orders.groupBy(new String[0]).flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running)))
+        assertThat(lines(orders.groupBy(new String[0])
+                        .flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running)))
                 .containsExactly("0 250.0", "0 650.0", "0 660.0", "0 700.0");
-        assertThat(orders.limit(0).groupBy(new String[0]).flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running).count())
+        assertThat(orders.limit(0)
+                        .groupBy(new String[0])
+                        .flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running)
+                        .count())
                 .isZero();
         assertRefused(
                 () -> people.groupBy("id").flatMapGroups(Price.class, Running.class, EverydayMethodsTest::running),
                 "no column for Price.price");
         assertRefused(
-                orders.groupBy("day").flatMapGroups(Row.class, "n INTEGER", (key, rows) -> List.of(Map.of("n", 0.5)))::rows,
+                orders.groupBy("day").flatMapGroups(Row.class, "n INTEGER", (key, rows) -> List.of(Map.of("n", 0.5)))
+                        ::rows,
                 "0.5 is not a valid Integer");
         assertRefused(
-                orders.groupBy("day").flatMapGroups(Row.class, "n INTEGER", (key, rows) -> List.of(Map.of("m", 1)))::rows,
+                orders.groupBy("day").flatMapGroups(Row.class, "n INTEGER", (key, rows) -> List.of(Map.of("m", 1)))
+                        ::rows,
                 "[m]");
     }
 
@@ -161,7 +174,8 @@ class EverydayMethodsTest extends WithTables {
         assertRefused(orders.select(first.apply(col("price")))::rows, "is not a valid double[]");
         assertRefused(orders.select(blobs.apply(expr("['\"a,b\"'::json]")))::rows, "cast it to VARCHAR");
         assertRefused(
-                tables.withTimeZone(ZoneId.of("Europe/Berlin")).sql("select {0}([timestamptz '1880-01-01 00:00:00+00'])", blobs)::rows,
+                tables.withTimeZone(ZoneId.of("Europe/Berlin"))
+                        .sql("select {0}([timestamptz '1880-01-01 00:00:00+00'])", blobs)::rows,
                 "UTC");
     }
 
@@ -174,7 +188,8 @@ class EverydayMethodsTest extends WithTables {
         assertThat(lines(people.limit(1)
                         .select(
                                 letters.returning("text[]").apply(col("name")),
-                                same.returning("struct(id bigint, name text, age int)").apply(struct()),
+                                same.returning("struct(id bigint, name text, age int)")
+                                        .apply(struct()),
                                 lengths.returning("map(text, decimal(3, 1))").apply(col("name")))))
                 .containsExactly("[A, d, a] {id=1, name=Ada, age=NULL} {Ada=1.5}");
         assertRefused(() -> letters.apply(col("name")), "returning(");

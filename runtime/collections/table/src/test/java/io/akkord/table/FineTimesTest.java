@@ -40,7 +40,8 @@ class FineTimesTest extends WithTables {
     void aComparisonIsExact(String type) {
         Tables zoned = tables.withTimeZone(ZONE);
         Table column = zoned.sql("select unnest(['2024-01-20 23:59:59.999999', '2024-01-20 23:59:59.999999999',"
-                + " '2024-01-21', '2024-01-21 00:00:00.000001', '" + (type.endsWith("_ns") ? 2200 : 9999) + "-12-31'])::"
+                + " '2024-01-21', '2024-01-21 00:00:00.000001', '" + (type.endsWith("_ns") ? 2200 : 9999)
+                + "-12-31'])::"
                 + type + " x");
         String conditions = String.join(", ", CONDITIONS.keySet());
 

@@ -73,9 +73,13 @@ class NamedJobsTest extends WithTables {
                 "folder", table -> (long) table.write().csv(at("out")).size(),
                 "file", table -> table.write().file(at("out.csv")));
 
-        actions.forEach((name, action) -> assertRefused(() -> action.apply(input().named(name)), "no such file"));
+        actions.forEach((name, action) -> assertThatThrownBy(() -> action.apply(input().named(name)))
+                .isInstanceOf(TableException.class)
+                .hasMessageContaining("no such file"));
         put("in/a.csv", "amount\noops\n");
-        actions.forEach((name, action) -> assertRefused(() -> action.apply(input().named(name)), "oops"));
+        actions.forEach((name, action) -> assertThatThrownBy(() -> action.apply(input().named(name)))
+                .isInstanceOf(TableException.class)
+                .hasMessageContaining("oops"));
         put("in/a.csv", "amount\n10\n");
         for (int call = 0; call < 2; call++) {
             actions.forEach((name, action) ->
@@ -141,7 +145,7 @@ class NamedJobsTest extends WithTables {
     void aFileThatTheQueryLeavesOutIsNoChange() {
         put("in/day=1/a.csv", "amount\n10\n");
         Supplier<Long> count = () -> input().where("day = 1").named("job").count();
-        count.get();
+        assertThat(count.get()).isEqualTo(1);
 
         put("in/day=2/a.csv", "amount\n20\n");
         assertThat(count.get()).isOne();

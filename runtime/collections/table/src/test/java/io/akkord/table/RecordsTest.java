@@ -221,8 +221,8 @@ class RecordsTest extends WithTables {
 
         assertThat(matrix.compute(session).data()).isEqualTo(new double[] {1, 200, 1, 50, 3, 40});
         assertRefused(() -> TableArrays.matrix(orders, DType.DOUBLE), "day VARCHAR");
-        assertThatThrownBy(() -> TableArrays.matrix(orders.select("discount"), DType.INT)
-                        .compute(session))
+        assertThatThrownBy(() ->
+                        TableArrays.matrix(orders.select("discount"), DType.INT).compute(session))
                 .hasMessageContaining("is not a valid int");
     }
 }

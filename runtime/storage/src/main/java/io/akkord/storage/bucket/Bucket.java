@@ -1,6 +1,5 @@
 package io.akkord.storage.bucket;
 
-import java.time.Instant;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
@@ -13,6 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.akkord.storage.bucket;
 
-import java.time.Instant;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
@@ -17,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.akkord.storage.hdfs;
 
-import java.time.Instant;
 import io.akkord.storage.store.AccessPoints;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

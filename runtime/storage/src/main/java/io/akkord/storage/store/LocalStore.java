@@ -1,6 +1,5 @@
 package io.akkord.storage.store;
 
-import java.time.Instant;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.os.FileNames;
 import io.akkord.api.internal.os.OpenFiles;
@@ -24,6 +23,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -33,19 +33,23 @@ public final class DailyCommand implements Callable<Integer> {
     @Option(names = "--writers", description = "Sets the number of concurrent writers. Default: ${DEFAULT-VALUE}.")
     private int writers = 2;
 
-    @Option(names = "--rows", description = "Sets the number of orders that each writer appends per day. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rows",
+            description = "Sets the number of orders that each writer appends per day. Default: ${DEFAULT-VALUE}.")
     private int rows = 1_000;
 
     @Option(
             names = "--kills",
-            description = "Sets the number of kills. Successive kills hit all nodes together with the writers, a worker, and the"
-                    + " coordinator, in rotation. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Sets the number of kills. Successive kills hit all nodes together with the writers, a worker, and the"
+                            + " coordinator, in rotation. Default: ${DEFAULT-VALUE}.")
     private int kills = 2;
 
     @Option(
             names = "--table",
             paramLabel = "URL",
-            description = "Sets the place of the new table, such as s3://bucket/orders. Default: the directory of the run.")
+            description =
+                    "Sets the place of the new table, such as s3://bucket/orders. Default: the directory of the run.")
     private @Nullable String table;
 
     @Mixin
@@ -62,13 +66,20 @@ public final class DailyCommand implements Callable<Integer> {
         Options.requireAtLeast("--rows", rows, 10);
         Options.requireAtLeast("--kills", kills, 0);
         RunDirectory directory = run.directory("daily");
-        String url = Storage.absolute(Objects.requireNonNullElse(table, directory.path().resolve("orders").toString()));
+        String url = Storage.absolute(Objects.requireNonNullElse(
+                table, directory.path().resolve("orders").toString()));
         terminal.say("daily   table: " + url + "   directory: " + directory.path());
-        Oracle.Verdict verdict = new DailyDrill(directory.path(), url, terminal::say).run(DailyJob.all(days, writers, rows), kills);
+        Oracle.Verdict verdict =
+                new DailyDrill(directory.path(), url, terminal::say).run(DailyJob.all(days, writers, rows), kills);
         terminal.say(String.format(
                 Locale.ROOT,
                 "%,d rows after %,d jobs: %,d lost, %,d doubled; %,d reads: %,d torn",
-                verdict.rows(), verdict.jobs(), verdict.lostRows(), verdict.doubledRows(), verdict.reads(), verdict.tornReads()));
+                verdict.rows(),
+                verdict.jobs(),
+                verdict.lostRows(),
+                verdict.doubledRows(),
+                verdict.reads(),
+                verdict.tornReads()));
         run.print(
                 terminal,
                 Json.object()

@@ -5,11 +5,9 @@ import io.akkord.api.Session;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.samples.support.Place;
 import io.akkord.table.DeltaTable;
-import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.schema.TableException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,11 +42,17 @@ final class DailyDrill {
     }
 
     Oracle.Verdict run(List<List<DailyJob>> writers, int kills) throws Exception {
-        ProcessCluster.Plan plan = ProcessCluster.Plan.of(directory, WORKERS).withAllow("io.akkord.table.**").withSetting(Place.ALL_FILES);
+        ProcessCluster.Plan plan = ProcessCluster.Plan.of(directory, WORKERS)
+                .withAllow("io.akkord.table.**")
+                .withSetting(Place.ALL_FILES);
         try (ProcessCluster cluster = ProcessCluster.start(plan)) {
             listener.accept("watch it: akkord list --cluster " + cluster.address());
             try (Session session = cluster.connect()) {
-                Tables.in(session).sql(DailyJob.NO_ROWS).write().partitionBy("day").delta(url);
+                Tables.in(session)
+                        .sql(DailyJob.NO_ROWS)
+                        .write()
+                        .partitionBy("day")
+                        .delta(url);
             }
             CompletableFuture<Void> writing = CompletableFuture.allOf(writers.stream()
                     .map(jobs -> program(cluster, writer(jobs, jobs.equals(writers.get(0)))))
@@ -89,7 +93,8 @@ final class DailyDrill {
         boolean isKnown = confirmed.containsValue(job);
         DailyJob other = confirmed.putIfAbsent(version, job);
         if (other == null ? isKnown : !other.equals(job)) {
-            throw new IllegalStateException("the job " + job.name() + " reports the version " + version + ", which contradicts an earlier answer");
+            throw new IllegalStateException("the job " + job.name() + " reports the version " + version
+                    + ", which contradicts an earlier answer");
         }
     }
 

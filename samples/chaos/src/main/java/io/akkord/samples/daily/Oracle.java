@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lets plain DuckDB apply the confirmed jobs, and compares its table with what Akkord has read. */
 final class Oracle {
     /** What a reader computes. It changes with every row and every amount. */
-    static final String SUMMARY = "SELECT count(*) || ' ' || coalesce(sum(hash(id, day, cents) % 1000000007), 0) FROM orders";
+    static final String SUMMARY =
+            "SELECT count(*) || ' ' || coalesce(sum(hash(id, day, cents) % 1000000007), 0) FROM orders";
 
     static final String ROWS = "SELECT id || ' ' || day || ' ' || cents FROM orders";
 
@@ -34,7 +34,8 @@ final class Oracle {
             for (DailyJob job : jobs.values()) {
                 plain.execute(
                         job.isMerge()
-                                ? "MERGE INTO orders USING (" + job.rows() + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT"
+                                ? "MERGE INTO orders USING (" + job.rows()
+                                        + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT"
                                 : "INSERT INTO orders " + job.rows());
                 versions.addAll(texts(plain.rows(SUMMARY)));
             }
@@ -44,8 +45,12 @@ final class Oracle {
             return new Verdict(
                     jobs.size(),
                     rows.size(),
-                    surplus.values().stream().mapToLong(count -> Math.max(0, -count)).sum(),
-                    surplus.values().stream().mapToLong(count -> Math.max(0, count)).sum(),
+                    surplus.values().stream()
+                            .mapToLong(count -> Math.max(0, -count))
+                            .sum(),
+                    surplus.values().stream()
+                            .mapToLong(count -> Math.max(0, count))
+                            .sum(),
                     reads.size(),
                     torn(reads, versions));
         }

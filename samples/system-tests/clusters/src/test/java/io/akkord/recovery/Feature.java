@@ -15,6 +15,7 @@ enum Feature {
     BAG(CollectionPrograms::groupedBag),
     TABLE(CollectionPrograms::joinedTables),
     DELTA_TABLE(LakePrograms::changingTable),
+    DELTA_MERGE(LakePrograms::merge),
     STREAM(CollectionPrograms::windowedStream),
     SEARCH(LearningPrograms::search),
     TREES(LearningPrograms::trees),

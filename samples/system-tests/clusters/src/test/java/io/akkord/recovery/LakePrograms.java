@@ -7,13 +7,14 @@ import io.akkord.table.JavaFunction;
 import io.akkord.table.Row;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.format.DeltaCommit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A query over a Delta table, to which another writer commits while the query runs. */
+/** A query over a Delta table to which another writer commits meanwhile, and a merge into one. */
 final class LakePrograms {
     private static final String CREATE =
             """
@@ -53,6 +54,30 @@ final class LakePrograms {
 
         assertThat(total.get(0).values()).containsExactly(90L);
         assertThat(table.count()).isEqualTo(10);
+    }
+
+    static void merge(Run run) {
+        Gate gate = run.gate();
+        Tables tables = Tables.in(run.session());
+        String url = gate.file("merged").toString();
+        tables.sql("SELECT n, 0::BIGINT AS total FROM range(10) t(n)")
+                .named(run.name() + "-first")
+                .write()
+                .delta(url);
+        JavaFunction held = tables.function(Long.class, Long.class, n -> gate.holdIf(n == 5, n));
+
+        DeltaCommit commit = tables.sql("SELECT n, {0}(n) AS total FROM range(5, 15) t(n)", held)
+                .named(run.name())
+                .write()
+                .merge("n")
+                .delta(url);
+
+        assertThat(commit.version()).isEqualTo(1);
+        assertThat(tables.sql("SELECT count(*), sum(total)::BIGINT FROM {0}", tables.delta(url))
+                        .rows()
+                        .get(0)
+                        .values())
+                .containsExactly(15L, 95L);
     }
 
     private static void commit(Gate gate, int version, String actions) throws IOException {

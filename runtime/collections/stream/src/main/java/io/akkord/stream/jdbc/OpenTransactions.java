@@ -54,6 +54,7 @@ final class OpenTransactions {
         if (Dialect.of(poll.connection()) != Dialect.POSTGRESQL) {
             return List.of();
         }
-        return Statements.query(poll.connection(), OF_THIS_DATABASE + condition, 0, Statements.eachRow(row -> row.getString(1)));
+        return Statements.query(
+                poll.connection(), OF_THIS_DATABASE + condition, 0, Statements.eachRow(row -> row.getString(1)));
     }
 }

@@ -150,7 +150,8 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
     }
 
     /** In {@code what} and {@code where}, {@code #} stands for the growing column. */
-    <T> T ask(String what, String where, int maxRows, Statements.Reader<T> reader, long... offsets) throws SQLException {
+    <T> T ask(String what, String where, int maxRows, Statements.Reader<T> reader, long... offsets)
+            throws SQLException {
         String column = "q." + source.column();
         String sql = "SELECT " + what.replaceFirst("#", Matcher.quoteReplacement(column)) + " FROM (" + source.query()
                 + "\n) q WHERE " + where.replace("#", column);

@@ -7,6 +7,8 @@ import io.akkord.api.Operation3;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.convert.Conformed;
+import io.akkord.table.internal.convert.NestedText;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.SqlType;
 import io.akkord.table.value.ToEngine;
@@ -19,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.akkord.table.internal.convert.Conformed;
-import io.akkord.table.internal.convert.NestedText;
 import java.util.stream.IntStream;
 import org.duckdb.DuckDBDataChunkReader;
 import org.duckdb.DuckDBFunctions;
@@ -54,7 +54,9 @@ final class BoundFunction {
         this.function = signature.function().get();
         this.parameters = signature.vectors();
         this.isDeclared = declared.isPresent();
-        this.result = isDeclared ? VectorType.STRING : VectorType.ofResult(signature.result().type());
+        this.result = isDeclared
+                ? VectorType.STRING
+                : VectorType.ofResult(signature.result().type());
         this.resultType = declared.orElseGet(signature::resultType);
     }
 

@@ -3,12 +3,12 @@ package io.akkord.table.function;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
+import io.akkord.formats.name.NameMatching;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.ClassToken;
-import io.akkord.table.value.ToJava;
-import io.akkord.formats.name.NameMatching;
 import io.akkord.table.value.JavaTypes;
 import io.akkord.table.value.NamedValues;
+import io.akkord.table.value.ToJava;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,8 @@ public record GroupFunction(Portable<Operation> function, ClassToken key, ClassT
 
     /** The rows are null for the only group of an empty table, and the key is null without key columns. */
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // The tokens have the function's types, and a single column may be NULL.
+    @SuppressWarnings({"unchecked", "NullAway"
+    }) // The tokens have the function's types, and a single column may be NULL.
     public List<Object> apply(@Nullable Map<String, Object> keyFields, @Nullable List<Map<String, Object>> structs)
             throws Exception {
         if (structs == null) {

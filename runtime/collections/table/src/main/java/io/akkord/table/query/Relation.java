@@ -4,6 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.internal.scan.Selection;
+import io.akkord.table.plan.Layout;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import java.util.List;
@@ -33,7 +34,12 @@ public sealed interface Relation {
      * @param tables by the names that they have in this text
      * @param derivation present if the text lists columns of sources, which may change
      */
-    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse, Optional<Derivation> derivation)
+    record Select(
+            String sql,
+            Map<String, Relation> tables,
+            List<Binding> bindings,
+            ColumnUse columnUse,
+            Optional<Derivation> derivation)
             implements Relation {
         public Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse) {
             this(sql, tables, bindings, columnUse, Optional.empty());
@@ -50,4 +56,14 @@ public sealed interface Relation {
 
     /** A query that sees one partition at a time, as the table {@code input}, and its number as {@code getvariable('partition')}. */
     record EachPartition(String sql, Relation input) implements Relation {}
+
+    /**
+     * Returns the same rows, arranged so that a write which is partitioned by these columns makes few files of a sensible size.
+     * This takes an adaptive plan. Rows that the user has just repartitioned stay as they are.
+     */
+    default Relation forPartitionedWrite(List<String> columns) {
+        boolean isChosen =
+                this instanceof EachPartition each && Layout.of(each.sql()).isPresent();
+        return columns.isEmpty() || isChosen ? this : new EachPartition(new Layout(columns, 0, true).sql(), this);
+    }
 }

@@ -1,8 +1,8 @@
 package io.akkord.table.write;
 
 import io.akkord.table.engine.Binding;
-import java.util.EnumSet;
 import io.akkord.table.schema.TableException;
+import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -19,7 +19,8 @@ public record WriteOptions(
         List<String> partitionColumns,
         boolean addsColumns,
         boolean escapesFormulas) {
-    public static final WriteOptions DEFAULT = new WriteOptions(Mode.CREATE, List.of(), Condition.ALWAYS, List.of(), false, false);
+    public static final WriteOptions DEFAULT =
+            new WriteOptions(Mode.CREATE, List.of(), Condition.ALWAYS, List.of(), false, false);
 
     /** What happens to the rows that the destination already has. */
     public enum Mode {
@@ -49,7 +50,8 @@ public record WriteOptions(
 
     public WriteOptions with(Mode chosen, List<String> mergeKeys, Condition replaced) {
         if (EnumSet.of(mode, chosen).equals(EnumSet.of(Mode.OVERWRITE, Mode.OVERWRITE_SCHEMA))) {
-            return new WriteOptions(Mode.OVERWRITE_SCHEMA, keys, condition, partitionColumns, addsColumns, escapesFormulas);
+            return new WriteOptions(
+                    Mode.OVERWRITE_SCHEMA, keys, condition, partitionColumns, addsColumns, escapesFormulas);
         }
         if (mode != Mode.CREATE && mode != chosen) {
             throw new TableException(chosen.method + " cannot be combined with " + mode.method + "; call one of them");

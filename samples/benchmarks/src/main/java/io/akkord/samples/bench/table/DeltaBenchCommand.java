@@ -48,7 +48,10 @@ public final class DeltaBenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--rows", description = "Sets the number of rows in the table. The merge brings one for each 200 of them. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rows",
+            description =
+                    "Sets the number of rows in the table. The merge brings one for each 200 of them. Default: ${DEFAULT-VALUE}.")
     private long rows = 20_000_000;
 
     @Mixin
@@ -75,11 +78,20 @@ public final class DeltaBenchCommand implements Callable<Integer> {
         while (copies.size() < bench.warm() + bench.runs()) {
             copies.add(copy(data.resolve("table"), directory.path().resolve("table-" + copies.size())));
         }
-        try (Place place = bench.workers() == 0 ? bench.place(directory) : Place.onProcesses(directory.path(), bench.workers(), JvmFlags.AS_LAUNCHED.with("-Xmx640m"))) {
+        try (Place place = bench.workers() == 0
+                ? bench.place(directory)
+                : Place.onProcesses(directory.path(), bench.workers(), JvmFlags.AS_LAUNCHED.with("-Xmx640m"))) {
             Tables tables = Tables.in(place.session());
             List<DeltaCommit> commits = new ArrayList<>();
-            List<Double> seconds = bench.time(1, () -> commits.add(tables.parquet(data.resolve("changes").toString()).write().merge("id").delta(copies.get(commits.size()))));
-            double value = tables.sql(CHECKSUM + "{0}", tables.delta(copies.get(0))).toList(Double.class).get(0);
+            List<Double> seconds = bench.time(
+                    1,
+                    () -> commits.add(tables.parquet(data.resolve("changes").toString())
+                            .write()
+                            .merge("id")
+                            .delta(copies.get(commits.size()))));
+            double value = tables.sql(CHECKSUM + "{0}", tables.delta(copies.get(0)))
+                    .toList(Double.class)
+                    .get(0);
             return report(data, commits.get(0), seconds, value, theirs) ? ExitCode.OK : ExitCode.FAILED;
         }
     }
@@ -88,11 +100,19 @@ public final class DeltaBenchCommand implements Callable<Integer> {
         long changes = rows / ROWS_FOR_A_CHANGE;
         GeneratedFiles files = new GeneratedFiles(bench.folder("delta-" + rows), "a Delta table of " + rows + " rows");
         files.addRows("orders", "parquet", FILES, rows, COLUMNS.formatted("i", 1));
-        files.addRows("changes", "parquet", 1, changes, COLUMNS.formatted("CASE WHEN i % 2 = 0 THEN " + rows + " + i ELSE " + rows + " - 10 * i END", 2));
+        files.addRows(
+                "changes",
+                "parquet",
+                1,
+                changes,
+                COLUMNS.formatted("CASE WHEN i % 2 = 0 THEN " + rows + " + i ELSE " + rows + " - 10 * i END", 2));
         Path data = files.make(directory, terminal).toAbsolutePath();
         if (!Files.exists(data.resolve("table/_delta_log/" + "0".repeat(20) + ".json"))) {
             try (Place here = Place.here(directory.path().resolve("generation"))) {
-                Tables.in(here.session()).parquet(data.resolve("orders").toString()).write().delta(data.resolve("table").toString());
+                Tables.in(here.session())
+                        .parquet(data.resolve("orders").toString())
+                        .write()
+                        .delta(data.resolve("table").toString());
             }
         }
         return data;
@@ -114,16 +134,22 @@ public final class DeltaBenchCommand implements Callable<Integer> {
         return target.toAbsolutePath().toString();
     }
 
-    private boolean report(Path data, DeltaCommit commit, List<Double> runs, double value, DataPeers.Figures theirs) throws SQLException {
+    private boolean report(Path data, DeltaCommit commit, List<Double> runs, double value, DataPeers.Figures theirs)
+            throws SQLException {
         try (PlainDuckDb plain = new PlainDuckDb()) {
             plain.view("orders", data.resolve("orders"));
             plain.view("changes", data.resolve("changes"));
-            Object expected = plain.rows(CHECKSUM + "(FROM orders ANTI JOIN changes USING (id) UNION ALL FROM changes)").get(0).get(0);
-            List<?> files = plain.rows("SELECT count(DISTINCT filename), count(DISTINCT filename) FILTER (id IN (SELECT id FROM changes)) FROM '"
-                            + data.resolve("table").toString().replace("'", "''") + "/*.parquet'").get(0);
+            Object expected = plain.rows(CHECKSUM + "(FROM orders ANTI JOIN changes USING (id) UNION ALL FROM changes)")
+                    .get(0)
+                    .get(0);
+            List<?> files = plain.rows(
+                            "SELECT count(DISTINCT filename), count(DISTINCT filename) FILTER (id IN (SELECT id FROM changes)) FROM '"
+                                    + data.resolve("table").toString().replace("'", "''") + "/*.parquet'")
+                    .get(0);
             boolean right = PlainDuckDb.agree(expected, value) && files.get(1).equals((long) commit.filesRemoved());
             double seconds = Medians.of(runs);
-            terminal.say(DataBench.line(CASE, seconds, right) + "; rewrote " + commit.filesRemoved() + " of " + files.get(0) + " files");
+            terminal.say(DataBench.line(CASE, seconds, right) + "; rewrote " + commit.filesRemoved() + " of "
+                    + files.get(0) + " files");
             run.print(
                     terminal,
                     Json.object()

@@ -71,7 +71,10 @@ class DatabaseSweepsTest {
                 if (mode == Mode.APPEND || mode == Mode.MERGE || !e.getMessage().contains(conflict)) {
                     throw e;
                 }
-                assertThat(numbers("writer")).as("the rows of the winner").isNotEmpty().doesNotContain(1, writer);
+                assertThat(numbers("writer"))
+                        .as("the rows of the winner")
+                        .isNotEmpty()
+                        .doesNotContain(1, writer);
             }
             unfinished.remove(writer);
         }
@@ -83,7 +86,8 @@ class DatabaseSweepsTest {
             assertThat(ids).doesNotHaveDuplicates();
             if (mode == Mode.MERGE) {
                 assertThat(ids).contains(1, -1).containsAll(confirmed).hasSize(writers.size() + 1);
-                assertThat(database.query("SELECT writer FROM " + table + " WHERE id = 1").equals(List.of("1")))
+                assertThat(database.query("SELECT writer FROM " + table + " WHERE id = 1")
+                                .equals(List.of("1")))
                         .as("whether the shared row is unchanged")
                         .isEqualTo(writers.size() == 1);
             } else if (mode == Mode.APPEND) {
@@ -168,6 +172,5 @@ class DatabaseSweepsTest {
                 .verify();
 
         assertThat(report.points()).isPositive();
-        System.out.println(database + " " + mode + " points " + report.points() + " runs " + report.runs() + " excused " + report.excused());
     }
 }

@@ -82,7 +82,10 @@ class DatabaseTypesTest {
     @Test
     void infiniteTimesAreReadOnceByASplitQuery() throws Exception {
         for (String column : List.of("till", "last")) {
-            assertThat(tables.jdbc(POSTGRESQL.url(), "select * from items", POSTGRESQL.login().splitBy(column, 3))
+            assertThat(tables.jdbc(
+                                    POSTGRESQL.url(),
+                                    "select * from items",
+                                    POSTGRESQL.login().splitBy(column, 3))
                             .count())
                     .isEqualTo(3);
         }
@@ -90,8 +93,8 @@ class DatabaseTypesTest {
 
     @Test
     void theFirstRowsAreAllThatTheDatabaseComputes() throws Exception {
-        Table risky =
-                read(POSTGRESQL, "select i, 'a'::char(2) c, round(1.0 / (30000 - i), 9) n from generate_series(1, 30000) i");
+        Table risky = read(
+                POSTGRESQL, "select i, 'a'::char(2) c, round(1.0 / (30000 - i), 9) n from generate_series(1, 30000) i");
 
         assertThat(risky.head(2)).hasSize(2);
         assertThat(risky.select("c", "n").head(2)).hasSize(2);

@@ -46,7 +46,8 @@ class DatabaseWritesTest {
     @ParameterizedTest
     @EnumSource
     void eachModeChangesTheRowsAndKeepsTheDefinition(TestDatabase database) throws Exception {
-        database.execute("CREATE TABLE modes (shop_id int PRIMARY KEY, name varchar(9), note varchar(9) DEFAULT 'new')");
+        database.execute(
+                "CREATE TABLE modes (shop_id int PRIMARY KEY, name varchar(9), note varchar(9) DEFAULT 'new')");
         String all = "SELECT concat(shop_id, name, note) FROM modes ORDER BY 1";
         Table twoParts = tables.sql("select 1 shopId, 'a' as name").union(tables.sql("select 2 shopId, 'b' as name"));
 
@@ -84,8 +85,9 @@ class DatabaseWritesTest {
     @Test
     void postgresTakesNestedAndInfiniteValues() throws Exception {
         write(
-                tables.sql("select ['a,\"b', null] l, [1.5] n, {'x': [1]} s, 'infinity'::timestamptz z, '-infinity'::date d,"
-                                + " 'nan'::double f, interval '1 month -2 days 3.5 seconds' i, '[1]'::json j")
+                tables.sql(
+                                "select ['a,\"b', null] l, [1.5] n, {'x': [1]} s, 'infinity'::timestamptz z, '-infinity'::date d,"
+                                        + " 'nan'::double f, interval '1 month -2 days 3.5 seconds' i, '[1]'::json j")
                         .write(),
                 POSTGRESQL,
                 "nested");
@@ -213,7 +215,10 @@ class DatabaseWritesTest {
 
         write(values("(1)", "id"), database, "later");
 
-        assertThat(workingTables(database)).singleElement().asString().endsWith(running.write().id());
+        assertThat(workingTables(database))
+                .singleElement()
+                .asString()
+                .endsWith(running.write().id());
         assertThatThrownBy(() -> akkord.compute(commit(dead))).hasMessageContaining("abandoned");
         akkord.compute(commit(running));
     }

@@ -37,7 +37,8 @@ public record Change(
      * @param copies the new files for those of their rows that stay
      * @param searched holds for every row that the write would remove, so the write is outdated if such a row has been added
      */
-    public record Removal(boolean isTotal, List<String> files, List<LoggedFile> copies, long rows, Optional<Condition> searched) {
+    public record Removal(
+            boolean isTotal, List<String> files, List<LoggedFile> copies, long rows, Optional<Condition> searched) {
         static final Removal NONE = new Removal(false, List.of(), List.of(), 0, Optional.empty());
         static final Removal ALL = new Removal(true, List.of(), List.of(), 0, Optional.empty());
     }

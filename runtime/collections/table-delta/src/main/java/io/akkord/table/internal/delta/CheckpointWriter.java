@@ -31,8 +31,10 @@ final class CheckpointWriter {
                 write(write.openLog(), version);
             }
         } catch (IOException | SQLException | TableException e) {
-            LOG.log(System.Logger.Level.WARNING, "Version " + version + " of the Delta table " + write.location()
-                    + " is committed, but its checkpoint could not be written: " + e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Version " + version + " of the Delta table " + write.location()
+                            + " is committed, but its checkpoint could not be written: " + e.getMessage());
         }
     }
 
@@ -40,19 +42,29 @@ final class CheckpointWriter {
         try (Workspace workspace = Workspace.open()) {
             Path json = workspace.newFile(".json");
             try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(json))) {
-                new TableAtVersion(log, version, workspace).forEachAction(action -> out.println(inCheckpoint(action, log)));
+                new TableAtVersion(log, version, workspace)
+                        .forEachAction(action -> out.println(inCheckpoint(action, log)));
                 if (out.checkError()) {
                     throw new IOException(json + " cannot be written");
                 }
             }
             Path parquet = workspace.newFile(".parquet");
             DeltaSchema schema = new DeltaSchema("none");
-            String columns = Sql.list(SingleAction.CHECKPOINT_SCHEMA.fields(), field -> Sql.name(field.getName()) + ": " + Sql.text(schema.sqlType(field.getDataType())));
-            long actions = workspace.execute("COPY (FROM read_json(%s, format = 'newline_delimited', columns = {%s})) TO %s (FORMAT parquet, COMPRESSION snappy)"
-                    .formatted(Sql.text(json), columns, Sql.text(parquet)));
-            if (log.storage().createIfAbsent(log.urlOf(DeltaLog.prefix(version) + ".checkpoint.parquet"), Storage.Content.of(parquet))) {
-                ObjectNode last = DeltaLog.JSON.createObjectNode().put("version", version).put("size", actions);
-                log.storage().write(log.urlOf("_last_checkpoint"), Storage.Content.of(DeltaLog.JSON.writeValueAsBytes(last)));
+            String columns = Sql.list(
+                    SingleAction.CHECKPOINT_SCHEMA.fields(),
+                    field -> Sql.name(field.getName()) + ": " + Sql.text(schema.sqlType(field.getDataType())));
+            long actions = workspace.execute(
+                    "COPY (FROM read_json(%s, format = 'newline_delimited', columns = {%s})) TO %s (FORMAT parquet, COMPRESSION snappy)"
+                            .formatted(Sql.text(json), columns, Sql.text(parquet)));
+            if (log.storage()
+                    .createIfAbsent(
+                            log.urlOf(DeltaLog.prefix(version) + ".checkpoint.parquet"), Storage.Content.of(parquet))) {
+                ObjectNode last =
+                        DeltaLog.JSON.createObjectNode().put("version", version).put("size", actions);
+                log.storage()
+                        .write(
+                                log.urlOf("_last_checkpoint"),
+                                Storage.Content.of(DeltaLog.JSON.writeValueAsBytes(last)));
             }
         }
     }

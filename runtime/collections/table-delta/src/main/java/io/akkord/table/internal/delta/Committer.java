@@ -3,11 +3,11 @@ package io.akkord.table.internal.delta;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.write.WriteOptions.Condition;
 import java.io.FileNotFoundException;
@@ -57,7 +57,9 @@ public final class Committer {
     static void rethrowOutage(TableException failure) throws IOException {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException outage
-                    && !(cause instanceof JsonProcessingException || cause instanceof FileNotFoundException || cause instanceof NoSuchFileException)) {
+                    && !(cause instanceof JsonProcessingException
+                            || cause instanceof FileNotFoundException
+                            || cause instanceof NoSuchFileException)) {
                 throw outage;
             }
         }
@@ -70,22 +72,29 @@ public final class Committer {
     }
 
     private TableException conflict(String what) {
-        return new TableException(conflictIn(write.location()) + what + ". Nothing was committed, so run the write again");
+        return new TableException(
+                conflictIn(write.location()) + what + ". Nothing was committed, so run the write again");
     }
 
     private Optional<DeltaCommit> tryNextVersion(DeltaLog log, Workspace workspace) throws IOException, SQLException {
         long latest = log.latest();
         if (log.earliest() > write.since() + history.size() + 1) {
-            throw new TableException("The log of the Delta table " + write.location() + " no longer reaches back to the start of this"
-                    + " write, which may or may not have been committed; check the table before you write the rows again");
+            throw new TableException(
+                    "The log of the Delta table " + write.location() + " no longer reaches back to the start of this"
+                            + " write, which may or may not have been committed; check the table before you write the rows again");
         }
         history.addAll(LoggedCommit.after(write.since() + history.size(), log));
-        Optional<DeltaCommit> own = history.stream().flatMap(commit -> commit.resultOf(write.id()).stream()).findFirst();
+        Optional<DeltaCommit> own = history.stream()
+                .flatMap(commit -> commit.resultOf(write.id()).stream())
+                .findFirst();
         if (own.isPresent()) {
             return own;
         }
-        Optional<TableAtVersion> state = latest < 0 ? Optional.empty() : Optional.of(new TableAtVersion(log, latest, workspace));
-        List<LoggedCommit> overtaking = history.stream().filter(commit -> commit.version() > write.version()).toList();
+        Optional<TableAtVersion> state =
+                latest < 0 ? Optional.empty() : Optional.of(new TableAtVersion(log, latest, workspace));
+        List<LoggedCommit> overtaking = history.stream()
+                .filter(commit -> commit.version() > write.version())
+                .toList();
         requireSameTable(state, latest, overtaking);
         List<LoggedFile> removed = state.isPresent() ? filesToRemove(state.get(), overtaking) : List.of();
         requireNewFiles(log);
@@ -103,23 +112,28 @@ public final class Committer {
     }
 
     private static long rowsIn(List<LoggedFile> files) {
-        return files.stream().mapToLong(LoggedFile::rows).reduce(0, (sum, rows) -> sum < 0 || rows < 0 ? -1 : sum + rows);
+        return files.stream()
+                .mapToLong(LoggedFile::rows)
+                .reduce(0, (sum, rows) -> sum < 0 || rows < 0 ? -1 : sum + rows);
     }
 
     private void requireSameTable(Optional<TableAtVersion> state, long latest, List<LoggedCommit> overtaking) {
         Optional<TableDefinition> former = change.base().table();
         if (former.isPresent() != state.isPresent() || latest < write.version()) {
             throw conflict(former.isEmpty() ? "it was created" : "it was deleted");
-        } else if (former.isPresent() && !former.get().isSameAs(state.orElseThrow().definition())) {
+        } else if (former.isPresent()
+                && !former.get().isSameAs(state.orElseThrow().definition())) {
             throw conflict("its columns or properties are different");
         } else if (change.base().isRead() && overtaking.stream().anyMatch(LoggedCommit::changesData)) {
             throw conflict("the rows that this write has read are outdated");
-        } else if (!change.newFiles().isEmpty() && overtaking.stream().anyMatch(commit -> commit.vacuumsWritesOf(write.time()))) {
+        } else if (!change.newFiles().isEmpty()
+                && overtaking.stream().anyMatch(commit -> commit.vacuumsWritesOf(write.time()))) {
             throw conflict("a vacuum may have deleted the new files");
         }
     }
 
-    private List<LoggedFile> filesToRemove(TableAtVersion state, List<LoggedCommit> overtaking) throws IOException, SQLException {
+    private List<LoggedFile> filesToRemove(TableAtVersion state, List<LoggedCommit> overtaking)
+            throws IOException, SQLException {
         Change.Removal removal = change.removal();
         if (removal.isTotal()) {
             return state.files(any -> true);
@@ -132,13 +146,17 @@ public final class Committer {
             return List.of();
         }
         List<LoggedFile> live = state.files(file -> replaced.contains(file.id()) || arrived.contains(file.path()));
-        List<LoggedFile> removed = live.stream().filter(file -> replaced.contains(file.id())).toList();
+        List<LoggedFile> removed =
+                live.stream().filter(file -> replaced.contains(file.id())).toList();
         if (removed.size() < replaced.size()) {
             throw conflict("it has replaced files that this write also replaces");
         }
-        List<LoggedFile> unseen = live.stream().filter(file -> !replaced.contains(file.id())).toList();
+        List<LoggedFile> unseen =
+                live.stream().filter(file -> !replaced.contains(file.id())).toList();
         for (int from = 0; from < unseen.size(); from += FILES_A_QUERY) {
-            requireNoMatch(unseen.subList(from, Math.min(unseen.size(), from + FILES_A_QUERY)), removal.searched().orElseThrow());
+            requireNoMatch(
+                    unseen.subList(from, Math.min(unseen.size(), from + FILES_A_QUERY)),
+                    removal.searched().orElseThrow());
         }
         return removed;
     }
@@ -150,8 +168,15 @@ public final class Committer {
             }
             SqlTokens tokens = new SqlTokens(searched.sql());
             boolean mayReadAny = tokens.mayCall("columns") || tokens.mayRead(DeltaWriter.TARGET);
-            String rows = FileScan.ofTable(write, change.table()).of(files).open(workspace, column -> mayReadAny || tokens.mayRead(column));
-            if (!workspace.query("SELECT 1 FROM (" + rows + ") " + DeltaWriter.TARGET + " WHERE (" + searched.sql() + "\n) LIMIT 1", row -> true).isEmpty()) {
+            String rows = FileScan.ofTable(write, change.table())
+                    .of(files)
+                    .open(workspace, column -> mayReadAny || tokens.mayRead(column));
+            if (!workspace
+                    .query(
+                            "SELECT 1 FROM (" + rows + ") " + DeltaWriter.TARGET + " WHERE (" + searched.sql()
+                                    + "\n) LIMIT 1",
+                            row -> true)
+                    .isEmpty()) {
                 throw conflict("it has added rows that this write may have to replace");
             }
         }
@@ -160,11 +185,15 @@ public final class Committer {
     /** A commit that listed a missing file would make the table unreadable. */
     private void requireNewFiles(DeltaLog log) throws IOException {
         if (!hasSeenFiles) {
-            List<String> urls = change.newFiles().stream().map(file -> log.dataUrl(file.path())).toList();
-            int missing = Concurrently.map(urls, url -> log.storage().find(url).isPresent()).indexOf(false);
+            List<String> urls = change.newFiles().stream()
+                    .map(file -> log.dataUrl(file.path()))
+                    .toList();
+            int missing = Concurrently.map(urls, url -> log.storage().find(url).isPresent())
+                    .indexOf(false);
             if (missing >= 0) {
-                throw new TableException("The new file " + urls.get(missing) + " is missing, so nothing was committed. It was"
-                        + " deleted, or the workers do not share the directory of the table");
+                throw new TableException(
+                        "The new file " + urls.get(missing) + " is missing, so nothing was committed. It was"
+                                + " deleted, or the workers do not share the directory of the table");
             }
             hasSeenFiles = true;
         }
@@ -174,7 +203,9 @@ public final class Committer {
         TableDefinition table = change.table();
         ObjectNode info = LoggedCommit.newInfo(log, table, change.operation().name(), Surroundings.timestamp())
                 .put("isolationLevel", "Serializable")
-                .put("isBlindAppend", !change.base().isRead() && change.removal().equals(Change.Removal.NONE));
+                .put(
+                        "isBlindAppend",
+                        !change.base().isRead() && change.removal().equals(Change.Removal.NONE));
         change.parameters().forEach(info.putObject("operationParameters")::put);
         if (write.version() >= 0) {
             info.put("readVersion", write.version());
@@ -188,7 +219,8 @@ public final class Committer {
         if (former.filter(table::isSameAs).isEmpty()) {
             actions.add(table.metadataAction());
         }
-        removed.forEach(file -> actions.add(file.removal(log, info.path("timestamp").asLong(), change.changesData())));
+        removed.forEach(
+                file -> actions.add(file.removal(log, info.path("timestamp").asLong(), change.changesData())));
         change.newFiles().forEach(file -> actions.add(file.addition(change.changesData())));
         return actions;
     }

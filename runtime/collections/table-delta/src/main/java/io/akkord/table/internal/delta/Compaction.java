@@ -20,9 +20,14 @@ public final class Compaction {
         Map<Map<String, String>, List<LoggedFile>> partitions = new LinkedHashMap<>();
         try (Workspace workspace = Workspace.open()) {
             new TableAtVersion(write.openLog(), write.version(), workspace)
-                    .files(file -> file.bytes() < fileBytes / 2 || file.deletions().isPresent()).stream()
-                    .sorted(Comparator.comparingLong(LoggedFile::modified).thenComparing(LoggedFile::path))
-                    .forEach(file -> partitions.computeIfAbsent(file.partitionValues(), any -> new ArrayList<>()).add(file.withoutStatistics()));
+                            .files(file -> file.bytes() < fileBytes / 2
+                                    || file.deletions().isPresent())
+                            .stream()
+                            .sorted(Comparator.comparingLong(LoggedFile::modified)
+                                    .thenComparing(LoggedFile::path))
+                            .forEach(file -> partitions
+                                    .computeIfAbsent(file.partitionValues(), any -> new ArrayList<>())
+                                    .add(file.withoutStatistics()));
         }
         return partitions.values().stream()
                 .flatMap(files -> pack(files, fileBytes).stream())
@@ -46,7 +51,8 @@ public final class Compaction {
         return groups;
     }
 
-    public static List<LoggedFile> join(DataFileSink sink, List<LoggedFile> group, int number) throws IOException, SQLException {
+    public static List<LoggedFile> join(DataFileSink sink, List<LoggedFile> group, int number)
+            throws IOException, SQLException {
         try (Workspace workspace = Workspace.open()) {
             String rows = FileScan.ofTable(sink.write(), sink.table()).of(group).open(workspace, any -> true);
             return sink.take(workspace, rows, workspace.describe(rows), number);

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /** Names the data files that Akkord writes. A name holds the time at which its write began, so that a vacuum can tell its age. */
 final class DataFileNames {
-    private static final Pattern OWN = Pattern.compile("part-\\d{5,}-akkord-(\\d{1,18})-[-\\p{XDigit}]{36}\\.snappy\\.parquet");
+    private static final Pattern OWN =
+            Pattern.compile("part-\\d{5,}-akkord-(\\d{1,18})-[-\\p{XDigit}]{36}\\.snappy\\.parquet");
     private static final Pattern UNSAFE = Pattern.compile("[^-\\w.]|^[._]|\\.$");
     private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
     private static final int LONGEST = 120;
@@ -20,7 +21,8 @@ final class DataFileNames {
     private DataFileNames() {}
 
     static String newName(DeltaWrite write, int partition) {
-        return String.format(Locale.ROOT, "part-%05d-akkord-%d-%s.snappy.parquet", partition, write.time(), Surroundings.uniqueId());
+        return String.format(
+                Locale.ROOT, "part-%05d-akkord-%d-%s.snappy.parquet", partition, write.time(), Surroundings.uniqueId());
     }
 
     /** Returns nothing for a file of another program. */
@@ -38,7 +40,8 @@ final class DataFileNames {
     }
 
     private static String escaped(String text) {
-        String whole = UNSAFE.matcher(text).replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+        String whole = UNSAFE.matcher(text)
+                .replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
         return whole.length() <= LONGEST ? whole : whole.substring(0, LONGEST).replaceFirst("%.?$", "") + "-";
     }
 }

@@ -56,7 +56,8 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
     }
 
     @Override
-    public List<LoggedFile> take(Workspace workspace, String select, List<Column> columns, int partition) throws SQLException, IOException {
+    public List<LoggedFile> take(Workspace workspace, String select, List<Column> columns, int partition)
+            throws SQLException, IOException {
         List<Written> written = workspace.query(
                 statement(select, columns, workspace.newFile("")),
                 row -> new Written(
@@ -94,11 +95,14 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
         String options = OPTIONS + (schema.isMapped() ? ", FIELD_IDS {" + fieldIds(stored) + "}" : "");
         if (!keys.isEmpty()) {
             // The hash keeps values apart that differ only in letter case, which a scratch directory may ignore.
-            items.add("hash(" + String.join(", ", keys) + ") AS \"#\", " + Sql.list(keys.size(), i -> keys.get(i) + " AS \"#" + i + "\""));
+            items.add("hash(" + String.join(", ", keys) + ") AS \"#\", "
+                    + Sql.list(keys.size(), i -> keys.get(i) + " AS \"#" + i + "\""));
             options += ", PARTITION_BY (\"#\", " + Sql.list(keys.size(), i -> "\"#" + i + "\"") + ")";
         }
-        String cast = Sql.list(table.schema().fields(), field -> logical.column(field, columns) + " AS " + Sql.name(field.getName()));
-        return "COPY (SELECT " + String.join(", ", items) + " FROM (SELECT " + cast + " FROM (" + select + "))) TO " + Sql.text(folder) + " (" + options + ")";
+        String cast = Sql.list(
+                table.schema().fields(), field -> logical.column(field, columns) + " AS " + Sql.name(field.getName()));
+        return "COPY (SELECT " + String.join(", ", items) + " FROM (SELECT " + cast + " FROM (" + select + "))) TO "
+                + Sql.text(folder) + " (" + options + ")";
     }
 
     private String checked(String value) {
@@ -111,12 +115,16 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
 
     private List<StructField> storedFields() {
         List<String> keys = table.partitionColumns();
-        return table.schema().fields().stream().filter(field -> Names.indexOf(field.getName(), keys) < 0).toList();
+        return table.schema().fields().stream()
+                .filter(field -> Names.indexOf(field.getName(), keys) < 0)
+                .toList();
     }
 
     private List<StructField> keyFields() {
         StructType struct = table.schema();
-        return table.partitionColumns().stream().map(key -> struct.at(Names.indexOf(key, struct.fieldNames()))).toList();
+        return table.partitionColumns().stream()
+                .map(key -> struct.at(Names.indexOf(key, struct.fieldNames())))
+                .toList();
     }
 
     /** The text of a partition value in the log, between two marks that keep the engine from interpreting it. */
@@ -125,28 +133,33 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
         String type = table.mapping().sqlType(key.getDataType());
         String subject = "The partition column " + key.getName() + " of the Delta table " + write.location();
         if (type.equals("BLOB") || SqlType.parse(type).kind() != SqlType.Kind.SCALAR) {
-            throw new TableException(subject + " has the type " + type + "; partition by numbers, texts, dates or times");
+            throw new TableException(
+                    subject + " has the type " + type + "; partition by numbers, texts, dates or times");
         }
-        String text = switch (type) {
-            case "TIMESTAMP WITH TIME ZONE" -> "strftime(make_timestamp(epoch_us(" + name + ")), '%Y-%m-%dT%H:%M:%S.%fZ')";
-            case "TIMESTAMP" -> "strftime(" + name + ", '%Y-%m-%d %H:%M:%S.%f')";
-            default -> name + "::VARCHAR";
-        };
-        String isLost = switch (type) {
-            case "VARCHAR" -> name + " = ''";
-            case "FLOAT", "DOUBLE" -> "NOT isfinite(" + name + ")";
-            case "DATE", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> "year(" + name + ") NOT BETWEEN 1 AND 9999";
-            default -> "false";
-        };
-        String message = Sql.text(subject + " cannot hold the value '") + " || " + name + "::VARCHAR || " + Sql.text("'; replace it, for example with NULL");
+        String text =
+                switch (type) {
+                    case "TIMESTAMP WITH TIME ZONE" -> "strftime(make_timestamp(epoch_us(" + name
+                            + ")), '%Y-%m-%dT%H:%M:%S.%fZ')";
+                    case "TIMESTAMP" -> "strftime(" + name + ", '%Y-%m-%d %H:%M:%S.%f')";
+                    default -> name + "::VARCHAR";
+                };
+        String isLost =
+                switch (type) {
+                    case "VARCHAR" -> name + " = ''";
+                    case "FLOAT", "DOUBLE" -> "NOT isfinite(" + name + ")";
+                    case "DATE", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> "year(" + name + ") NOT BETWEEN 1 AND 9999";
+                    default -> "false";
+                };
+        String message = Sql.text(subject + " cannot hold the value '") + " || " + name + "::VARCHAR || "
+                + Sql.text("'; replace it, for example with NULL");
         return "concat('v', " + RowCast.unless(isLost, message, text) + ", 'v')";
     }
 
     private String fieldIds(List<StructField> fields) {
         return Sql.list(fields, field -> {
             String within = idsWithin(field.getDataType());
-            return Sql.name(table.mapping().physicalName(field)) + ": {__duckdb_field_id: " + field.getMetadata().getLong(DeltaSchema.ID)
-                    + (within.isEmpty() ? "" : ", " + within) + "}";
+            return Sql.name(table.mapping().physicalName(field)) + ": {__duckdb_field_id: "
+                    + field.getMetadata().getLong(DeltaSchema.ID) + (within.isEmpty() ? "" : ", " + within) + "}";
         });
     }
 
@@ -171,10 +184,12 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
             String marked = String.valueOf(written.keys.get("#" + values.size()));
             values.put(schema.physicalName(key), marked.substring(1, marked.length() - 1));
         }
-        String path = (values.isEmpty() || ignoresCase() ? "" : DataFileNames.folders(values)) + DataFileNames.newName(write, partition);
+        String path = (values.isEmpty() || ignoresCase() ? "" : DataFileNames.folders(values))
+                + DataFileNames.newName(write, partition);
         Storage.guarded().write(write.location() + "/" + path, Storage.Content.of(written.file));
         Files.delete(written.file);
-        int indexed = table.properties().path("delta.dataSkippingNumIndexedCols").asInt(INDEXED_COLUMNS);
+        int indexed =
+                table.properties().path("delta.dataSkippingNumIndexedCols").asInt(INDEXED_COLUMNS);
         List<Column> described = storedFields().stream()
                 .limit(indexed < 0 ? Integer.MAX_VALUE : indexed)
                 .map(field -> new Column(schema.physicalName(field), schema.sqlType(field.getDataType())))

@@ -18,7 +18,8 @@ import java.util.List;
 public record DeltaDestination(String location, boolean mayCreate) implements Destination<DeltaWrite, DeltaCommit> {
 
     /** For the effects that change a table. An outage leaves their outcome unknown, so they wait for hours. */
-    static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000).on(IOException.class).except(AccessDeniedException.class);
+    static final RetryPolicy PATIENTLY =
+            RetryPolicy.tries(1_000).on(IOException.class).except(AccessDeniedException.class);
 
     private static final int MOST_ATTEMPTS = 20;
 
@@ -29,7 +30,8 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
 
     @Override
     public Task<DeltaWrite> begin(List<DeltaWrite> earlier) {
-        return Task.call(DeltaWrite::begin, location, earlier.stream().findFirst(), mayCreate).impure();
+        return Task.call(DeltaWrite::begin, location, earlier.stream().findFirst(), mayCreate)
+                .impure();
     }
 
     @Override
@@ -56,7 +58,10 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
     public static boolean hasCommit(DeltaWrite write, long version) throws IOException {
         DeltaLog log = write.openLog();
         return version <= log.latest()
-                && (version < log.earliest() || LoggedCommit.read(version, log.commitFile(version), log).resultOf(write.id()).isPresent());
+                && (version < log.earliest()
+                        || LoggedCommit.read(version, log.commitFile(version), log)
+                                .resultOf(write.id())
+                                .isPresent());
     }
 
     @Override
@@ -66,6 +71,7 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
 
     @Override
     public boolean startsAgainAfter(TableException failure, int failures) {
-        return failures < MOST_ATTEMPTS && String.valueOf(failure.getMessage()).startsWith(Committer.conflictIn(location));
+        return failures < MOST_ATTEMPTS
+                && String.valueOf(failure.getMessage()).startsWith(Committer.conflictIn(location));
     }
 }

@@ -8,7 +8,6 @@ import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.schema.TableException;
 import io.delta.kernel.Snapshot;
-import io.delta.kernel.TableManager;
 import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
 import io.delta.kernel.internal.deletionvectors.DeletionVectorUtils;
 import java.io.IOException;

@@ -1,9 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import io.delta.kernel.TableManager;
-import io.delta.kernel.Snapshot;
-import java.io.InputStream;
-import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,14 +9,18 @@ import io.akkord.storage.store.Concurrently;
 import io.akkord.table.internal.lake.LibraryErrors;
 import io.akkord.table.internal.lake.SeekableFile;
 import io.akkord.table.schema.TableException;
+import io.delta.kernel.Snapshot;
+import io.delta.kernel.TableManager;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -76,7 +76,8 @@ final class DeltaLog {
     }
 
     private boolean hasGap() throws IOException {
-        return latest() - earliest() + 1 > listed.values().stream().filter(DeltaLog::isCommit).count();
+        return latest() - earliest() + 1
+                > listed.values().stream().filter(DeltaLog::isCommit).count();
     }
 
     /** The newest version, or -1 if there is no table. */
@@ -90,7 +91,11 @@ final class DeltaLog {
     }
 
     private static long firstCommitIn(Map<String, StoredFile> files, long otherwise) {
-        return files.values().stream().filter(DeltaLog::isCommit).findFirst().map(DeltaLog::number).orElse(otherwise);
+        return files.values().stream()
+                .filter(DeltaLog::isCommit)
+                .findFirst()
+                .map(DeltaLog::number)
+                .orElse(otherwise);
     }
 
     /** How the names of the log's files for a version begin. */
@@ -128,7 +133,8 @@ final class DeltaLog {
 
     Snapshot snapshot(long version, KernelEngine engine) {
         try {
-            Snapshot snapshot = TableManager.loadSnapshot(ROOT).atVersion(version).build(engine);
+            Snapshot snapshot =
+                    TableManager.loadSnapshot(ROOT).atVersion(version).build(engine);
             DeltaFormat.requireReadable(snapshot, location);
             return snapshot;
         } catch (RuntimeException e) {

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import java.util.Locale;
-import java.util.Optional;
 import io.akkord.table.source.parquet.TableField;
 import io.akkord.table.value.SqlType;
 import io.delta.kernel.types.ArrayType;
@@ -12,7 +10,9 @@ import io.delta.kernel.types.StringType;
 import io.delta.kernel.types.StructField;
 import io.delta.kernel.types.StructType;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Translates the schema of a Delta table.

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import io.delta.kernel.types.StructType;
-import java.util.function.Consumer;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
@@ -12,14 +10,8 @@ import io.akkord.table.internal.scan.Value;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.parquet.Deletes;
 import io.akkord.table.source.parquet.TableField;
-import io.delta.kernel.Snapshot;
-import io.delta.kernel.data.FilteredColumnarBatch;
-import io.delta.kernel.data.Row;
-import io.delta.kernel.internal.InternalScanFileUtils;
-import io.delta.kernel.internal.actions.AddFile;
-import io.delta.kernel.internal.util.VectorUtils;
 import io.delta.kernel.types.StructField;
-import io.delta.kernel.utils.CloseableIterator;
+import io.delta.kernel.types.StructType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /** One version of a Delta table. */

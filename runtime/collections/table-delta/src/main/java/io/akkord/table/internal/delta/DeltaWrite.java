@@ -43,7 +43,8 @@ public record DeltaWrite(String location, String id, long since, long version, l
         long since = first.map(DeltaWrite::since).orElse(version);
         return new DeltaWrite(
                 location,
-                first.map(DeltaWrite::id).orElseGet(() -> Surroundings.uniqueId().toString()),
+                first.map(DeltaWrite::id)
+                        .orElseGet(() -> Surroundings.uniqueId().toString()),
                 Math.max(Math.min(since, version), log.earliest() - 1),
                 version,
                 Surroundings.timestamp());
@@ -59,20 +60,23 @@ public record DeltaWrite(String location, String id, long since, long version, l
         Optional<StoredFile> foreign = storage.find(log.location());
         if (foreign.isEmpty()) {
             foreign = storage.files(log.location(), Integer.MAX_VALUE).stream()
-                    .filter(file -> !file.name().startsWith(".") && DataFileNames.startOfWrite(file.name()).isEmpty())
+                    .filter(file -> !file.name().startsWith(".")
+                            && DataFileNames.startOfWrite(file.name()).isEmpty())
                     .findFirst();
         }
         if (foreign.isPresent() && new DeltaLog(storage, log.location()).latest() < 0) {
-            throw new TableException(log.location() + " is not a Delta table, but holds other files, such as " + foreign.get().url()
-                    + "; write the table to a new directory");
+            throw new TableException(log.location() + " is not a Delta table, but holds other files, such as "
+                    + foreign.get().url() + "; write the table to a new directory");
         }
     }
 
     /** A store that ignores the condition would let two writers commit one version, and one of them would lose its rows. */
     private static void requireConditionalWrites(DeltaLog log) throws IOException {
-        if (createsProbe(log) && createsProbe(log)) {
-            throw new TableException("The store of " + log.location() + " cannot commit safely, because it ignores conditional"
-                    + " writes (If-None-Match); upgrade the server, or write to another store");
+        boolean wasAbsent = createsProbe(log);
+        if (wasAbsent && createsProbe(log)) {
+            throw new TableException(
+                    "The store of " + log.location() + " cannot commit safely, because it ignores conditional"
+                            + " writes (If-None-Match); upgrade the server, or write to another store");
         }
     }
 
@@ -91,7 +95,8 @@ public record DeltaWrite(String location, String id, long since, long version, l
             return new Base(Optional.empty(), isRead);
         }
         try (Workspace workspace = Workspace.open()) {
-            return new Base(Optional.of(new TableAtVersion(write.openLog(), write.version, workspace).definition()), isRead);
+            return new Base(
+                    Optional.of(new TableAtVersion(write.openLog(), write.version, workspace).definition()), isRead);
         }
     }
 

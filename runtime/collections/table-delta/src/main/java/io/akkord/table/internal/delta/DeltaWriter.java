@@ -41,15 +41,26 @@ public final class DeltaWriter implements DeltaWrites {
     private static final DeltaCommit NO_COMMIT = new DeltaCommit(-1, 0, 0, 0, 0);
 
     @Override
-    public DeltaCommit write(Runner job, String url, Relation rows, WriteOptions options, Layout layout) {
+    public DeltaCommit write(Runner job, String url, Relation rows, WriteOptions options) {
         if (options.escapesFormulas()) {
             throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for Delta Lake");
         }
         return Job.write(job, destination(job, url, true), (runner, write) -> {
-            DeltaWrite.Base base = base(runner, write, tablesIn(rows, Collections.newSetFromMap(new IdentityHashMap<>())).distinct().sorted().toList());
-            base.table().ifPresent(table -> requireWritable(new WriterFeatures(write.location(), table), options.mode()));
+            DeltaWrite.Base base = base(
+                    runner,
+                    write,
+                    tablesIn(rows, Collections.newSetFromMap(new IdentityHashMap<>()))
+                            .distinct()
+                            .sorted()
+                            .toList());
+            base.table()
+                    .ifPresent(table -> requireWritable(new WriterFeatures(write.location(), table), options.mode()));
             SchemaChange schema = new SchemaChange(write, base.table(), options);
-            Relation bound = new Relation.Select("FROM input", Map.of("input", layout.apply(rows, schema.partitionColumns())), options.condition().bindings(), ColumnUse.ANY);
+            Relation bound = new Relation.Select(
+                    "FROM input",
+                    Map.of("input", rows.forPartitionedWrite(schema.partitionColumns())),
+                    options.condition().bindings(),
+                    ColumnUse.ANY);
             Query query = runner.planReading(bound, true);
             TableDefinition table = schema.definitionFor(query.columns());
             RowRemoval removal = new RowRemoval(runner, write, table);
@@ -59,12 +70,15 @@ public final class DeltaWriter implements DeltaWrites {
                 requireRealTexts(query.columns(), table, removal, write);
             }
             List<LoggedFile> added = runner.step("rows").compute(query.run(sink));
-            Removal removed = switch (options.mode()) {
-                case CREATE, APPEND -> Removal.NONE;
-                case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
-                case REPLACE_WHERE -> base.table().isEmpty() ? Removal.NONE : removal.where(options.condition());
-                case MERGE -> removal.matching(options.keys(), added, layout);
-            };
+            Removal removed =
+                    switch (options.mode()) {
+                        case CREATE, APPEND -> Removal.NONE;
+                        case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
+                        case REPLACE_WHERE -> base.table().isEmpty()
+                                ? Removal.NONE
+                                : removal.where(options.condition());
+                        case MERGE -> removal.matching(options.keys(), added);
+                    };
             Operation operation = options.mode() == Mode.MERGE ? Operation.MERGE : Operation.WRITE;
             return commit(runner, new Change(write, base, table, operation, parameters(options), added, removed));
         });
@@ -78,7 +92,9 @@ public final class DeltaWriter implements DeltaWrites {
         } else if (relation instanceof Relation.EachPartition each) {
             return tablesIn(each.input(), seen);
         }
-        return relation instanceof Relation.Scan scan && scan.source() instanceof LakeSource lake ? Stream.of(lake.location()) : Stream.empty();
+        return relation instanceof Relation.Scan scan && scan.source() instanceof LakeSource lake
+                ? Stream.of(lake.location())
+                : Stream.empty();
     }
 
     private static void requireWritable(WriterFeatures features, Mode mode) {
@@ -96,40 +112,56 @@ public final class DeltaWriter implements DeltaWrites {
     private static List<DataFileSink.Check> checks(WriteOptions options, List<Column> columns, TableDefinition table) {
         List<DataFileSink.Check> checks = new ArrayList<>();
         if (options.mode() == Mode.REPLACE_WHERE) {
-            checks.add(new DataFileSink.Check(options.condition().sql(), "A new row does not meet the condition of the rows that are replaced; filter the new rows by it"));
+            checks.add(new DataFileSink.Check(
+                    options.condition().sql(),
+                    "A new row does not meet the condition of the rows that are replaced; filter the new rows by it"));
         }
         for (String key : options.keys()) {
             Names.require(key, Names.of(columns), "the table of new rows");
-            checks.add(new DataFileSink.Check(Sql.name(key) + " IS NOT NULL", "A new row has no value for the key " + key + ", so it can match no row; filter such rows out, or append them"));
+            checks.add(new DataFileSink.Check(
+                    Sql.name(key) + " IS NOT NULL",
+                    "A new row has no value for the key " + key
+                            + ", so it can match no row; filter such rows out, or append them"));
         }
         for (Column column : options.mode() == Mode.MERGE ? table.columns() : List.<Column>of()) {
             if (Names.indexOf(column.name(), Names.of(columns)) < 0) {
-                throw new TableException("A merge replaces whole rows, but the new rows lack the column " + column.name() + "; add it, if necessary as NULL");
+                throw new TableException("A merge replaces whole rows, but the new rows lack the column "
+                        + column.name() + "; add it, if necessary as NULL");
             }
         }
         return checks;
     }
 
     /** An empty column of a CSV file is text only for want of values. Numbers would silently be compared as texts in it. */
-    private static void requireRealTexts(List<Column> columns, TableDefinition table, RowRemoval rows, DeltaWrite write) {
+    private static void requireRealTexts(
+            List<Column> columns, TableDefinition table, RowRemoval rows, DeltaWrite write) {
         List<Column> own = table.columns();
         for (int i = 0; i < columns.size(); i++) {
             Column target = own.get(Names.indexOf(columns.get(i).name(), Names.of(own)));
-            if (RowCast.isInteger(columns.get(i).type()) && target.type().equals("VARCHAR") && !rows.hasValues(target.name(), i)) {
-                throw new TableException("The column " + target.name() + " of the Delta table " + write.location() + " is VARCHAR but has no values"
-                        + " yet, and the new rows have numbers. If it is meant for text, cast them to VARCHAR; otherwise change its type with overwriteSchema()");
+            if (RowCast.isInteger(columns.get(i).type())
+                    && target.type().equals("VARCHAR")
+                    && !rows.hasValues(target.name(), i)) {
+                throw new TableException(
+                        "The column " + target.name() + " of the Delta table " + write.location()
+                                + " is VARCHAR but has no values"
+                                + " yet, and the new rows have numbers. If it is meant for text, cast them to VARCHAR; otherwise change its type with overwriteSchema()");
             }
         }
     }
 
     private static Map<String, String> parameters(WriteOptions options) {
-        return new TreeMap<>(switch (options.mode()) {
-            case CREATE -> Map.of("mode", "ErrorIfExists");
-            case APPEND -> Map.of("mode", "Append");
-            case OVERWRITE, OVERWRITE_SCHEMA -> Map.of("mode", "Overwrite");
-            case REPLACE_WHERE -> Map.of("mode", "Overwrite", "predicate", options.condition().sql());
-            case MERGE -> Map.of("keys", String.join(", ", options.keys()));
-        });
+        return new TreeMap<>(
+                switch (options.mode()) {
+                    case CREATE -> Map.of("mode", "ErrorIfExists");
+                    case APPEND -> Map.of("mode", "Append");
+                    case OVERWRITE, OVERWRITE_SCHEMA -> Map.of("mode", "Overwrite");
+                    case REPLACE_WHERE -> Map.of(
+                            "mode",
+                            "Overwrite",
+                            "predicate",
+                            options.condition().sql());
+                    case MERGE -> Map.of("keys", String.join(", ", options.keys()));
+                });
     }
 
     @Override
@@ -139,7 +171,16 @@ public final class DeltaWriter implements DeltaWrites {
             TableDefinition table = rewritable(write, base);
             new WriterFeatures(write.location(), table).requireRemoval(true);
             Removal removal = new RowRemoval(runner, write, table).where(condition);
-            return commit(runner, new Change(write, base, table, Operation.DELETE, Map.of("predicate", condition.sql()), List.of(), removal));
+            return commit(
+                    runner,
+                    new Change(
+                            write,
+                            base,
+                            table,
+                            Operation.DELETE,
+                            Map.of("predicate", condition.sql()),
+                            List.of(),
+                            removal));
         });
     }
 
@@ -148,20 +189,34 @@ public final class DeltaWriter implements DeltaWrites {
         DeltaCommit result = Job.write(job, destination(job, url, false), (runner, write) -> {
             DeltaWrite.Base base = base(runner, write, List.of());
             DataFileSink sink = new DataFileSink(write, rewritable(write, base), List.of());
-            List<List<LoggedFile>> groups = runner.step("find").compute(Task.call(Compaction::groups, write, fileBytes));
+            List<List<LoggedFile>> groups =
+                    runner.step("find").compute(Task.call(Compaction::groups, write, fileBytes));
             if (groups.isEmpty()) {
                 return NO_COMMIT;
             }
-            List<LoggedFile> copies = runner.step("copy").compute(sink.of(
-                    IntStream.range(0, groups.size()).mapToObj(i -> Task.call(Compaction::join, sink, groups.get(i), i)).toList()));
-            List<String> joined = DataFileSink.joined(groups).stream().map(LoggedFile::id).toList();
-            return commit(runner, new Change(write, base, sink.table(), Operation.OPTIMIZE, Map.of(), List.of(), new Removal(false, joined, copies, 0, Optional.empty())));
+            List<LoggedFile> copies = runner.step("copy")
+                    .compute(sink.of(IntStream.range(0, groups.size())
+                            .mapToObj(i -> Task.call(Compaction::join, sink, groups.get(i), i))
+                            .toList()));
+            List<String> joined =
+                    DataFileSink.joined(groups).stream().map(LoggedFile::id).toList();
+            return commit(
+                    runner,
+                    new Change(
+                            write,
+                            base,
+                            sink.table(),
+                            Operation.OPTIMIZE,
+                            Map.of(),
+                            List.of(),
+                            new Removal(false, joined, copies, 0, Optional.empty())));
         });
         return Optional.of(result).filter(commit -> !commit.equals(NO_COMMIT));
     }
 
     private static TableDefinition rewritable(DeltaWrite write, DeltaWrite.Base base) {
-        WriterFeatures features = new WriterFeatures(write.location(), base.table().orElseThrow());
+        WriterFeatures features =
+                new WriterFeatures(write.location(), base.table().orElseThrow());
         features.requireKnown();
         features.requireDataFiles();
         return features.table();
@@ -170,18 +225,21 @@ public final class DeltaWriter implements DeltaWrites {
     @Override
     public long vacuum(Runner runner, String url, Optional<Duration> retention, boolean isForced) {
         Task<DeltaWrite> write = destination(runner, url, false).begin(List.of());
-        return runner.compute(Task.combine(Vacuum::run, write, retention, isForced).effect().withRetry(DeltaDestination.PATIENTLY));
+        return runner.compute(
+                Task.combine(Vacuum::run, write, retention, isForced).effect().withRetry(DeltaDestination.PATIENTLY));
     }
 
     private static DeltaDestination destination(Runner runner, String url, boolean mayCreate) {
         if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.DELTA_WRITES)) {
             throw new TableException(ClusterFeature.DELTA_WRITES.refusal());
         }
-        return new DeltaDestination(LakeSource.of(LakeSource.DELTA, List.of(url), List.of()).location(), mayCreate);
+        return new DeltaDestination(
+                LakeSource.of(LakeSource.DELTA, List.of(url), List.of()).location(), mayCreate);
     }
 
     private static DeltaWrite.Base base(Runner runner, DeltaWrite write, List<String> sources) {
-        return runner.step("table").compute(runner.labels().step("prepare"), Task.call(DeltaWrite::base, write, sources));
+        return runner.step("table")
+                .compute(runner.labels().step("prepare"), Task.call(DeltaWrite::base, write, sources));
     }
 
     private static DeltaCommit commit(Runner runner, Change change) {

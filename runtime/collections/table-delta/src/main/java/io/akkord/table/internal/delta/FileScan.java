@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
  * @param given the files to read; if it is empty, they are taken from the version that the write began with
  * @param ids restricts the files of that version
  */
-public record FileScan(DeltaWrite write, TableDefinition table, Optional<List<LoggedFile>> given, Optional<List<String>> ids)
+public record FileScan(
+        DeltaWrite write, TableDefinition table, Optional<List<LoggedFile>> given, Optional<List<String>> ids)
         implements LakeTableSource, PrunableSource.Deferred {
 
     /** The {@linkplain LoggedFile#id ID} of the file that holds a row. */
@@ -69,7 +70,11 @@ public record FileScan(DeltaWrite write, TableDefinition table, Optional<List<Lo
                         action.accept(file);
                     }
                 });
-        return new LakeListing(location(), new WithFile(new DeltaSnapshot(log, write.version(), table, files)), workspace, partitionBytes);
+        return new LakeListing(
+                location(),
+                new WithFile(new DeltaSnapshot(log, write.version(), table, files)),
+                workspace,
+                partitionBytes);
     }
 
     /** Returns a query for all rows within the current task. Only the columns that are needed have their values. */
@@ -84,8 +89,11 @@ public record FileScan(DeltaWrite write, TableDefinition table, Optional<List<Lo
         for (Partition partition : listing.partitions()) {
             selects.add(partition.open(workspace, columns, needed));
         }
-        return "SELECT " + Sql.list(columns.size() - 1, i -> "#" + (i + 1) + " AS " + Sql.name(columns.get(i).name()))
-                + " FROM (" + Sql.unionAll(selects) + ")";
+        return "SELECT "
+                + Sql.list(
+                        columns.size() - 1,
+                        i -> "#" + (i + 1) + " AS " + Sql.name(columns.get(i).name())) + " FROM ("
+                + Sql.unionAll(selects) + ")";
     }
 
     private record WithFile(LakeSnapshot snapshot) implements LakeSnapshot {
@@ -108,7 +116,8 @@ public record FileScan(DeltaWrite write, TableDefinition table, Optional<List<Lo
             for (DataFile file : snapshot.files(filter)) {
                 Map<Integer, String> constants = new HashMap<>(file.constants());
                 constants.put(position, Sql.text(file.recordedPath()));
-                files.add(new DataFile(file.url(), file.bytes(), file.rows(), constants, file.deletes(), "", file.sequence()));
+                files.add(new DataFile(
+                        file.url(), file.bytes(), file.rows(), constants, file.deletes(), "", file.sequence()));
             }
             return files;
         }

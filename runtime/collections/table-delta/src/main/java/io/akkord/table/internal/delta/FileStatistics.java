@@ -19,7 +19,8 @@ import java.util.Optional;
 final class FileStatistics {
     private static final int TEXT_LENGTH = 32;
     private static final int LAST_YEAR = 9999;
-    private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
+    private static final DateTimeFormatter MILLIS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
 
     private FileStatistics() {}
 
@@ -33,7 +34,8 @@ final class FileStatistics {
         ObjectNode maxima = json.putObject("maxValues");
         ObjectNode nulls = json.putObject("nullCount");
         for (Column column : columns) {
-            if (SqlType.parse(column.type()).kind() == SqlType.Kind.SCALAR && reported.get(Sql.name(column.name())) instanceof Map<?, ?> known) {
+            if (SqlType.parse(column.type()).kind() == SqlType.Kind.SCALAR
+                    && reported.get(Sql.name(column.name())) instanceof Map<?, ?> known) {
                 if (known.get("null_count") instanceof String count) {
                     nulls.put(column.name(), Long.parseLong(count));
                 }
@@ -72,7 +74,8 @@ final class FileStatistics {
         } else if (type.equals("DOUBLE")) {
             return value.map(any -> Double.toString(Double.parseDouble(text)));
         }
-        return value.filter(any -> !type.equals("BOOLEAN")).map(number -> number.number().toPlainString());
+        return value.filter(any -> !type.equals("BOOLEAN"))
+                .map(number -> number.number().toPlainString());
     }
 
     private static LocalDateTime inMillis(LocalDateTime time, boolean roundsUp) {

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import java.util.Map;
 import io.delta.kernel.data.ColumnVector;
 import io.delta.kernel.data.ColumnarBatch;
 import io.delta.kernel.defaults.engine.DefaultJsonHandler;
@@ -15,6 +14,7 @@ import io.delta.kernel.utils.FileStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,7 +34,9 @@ final class LogActions extends DefaultJsonHandler {
     }
 
     static String escaped(String path) {
-        return UNESCAPED.matcher(path).replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+        return UNESCAPED
+                .matcher(path)
+                .replaceAll(found -> PERCENT.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.internal.lake.SeekableFile;
-import io.akkord.table.source.file.Concurrently;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +40,8 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
         List<String> added = new ArrayList<>();
         Map<String, Long> removed = new HashMap<>();
         boolean changesData = false;
-        try (MappingIterator<JsonNode> actions = DeltaLog.actionsIn(new SeekableFile(log.storage(), file, new byte[0]))) {
+        try (MappingIterator<JsonNode> actions =
+                DeltaLog.actionsIn(new SeekableFile(log.storage(), file, new byte[0]))) {
             while (actions.hasNextValue()) {
                 JsonNode action = actions.nextValue();
                 JsonNode change = action.path(action.hasNonNull("add") ? "add" : "remove");
@@ -50,7 +51,9 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
                 } else if (action.hasNonNull("add")) {
                     added.add(LogActions.escaped(change.path("path").asText()));
                 } else if (change.isObject()) {
-                    removed.put(LogActions.escaped(change.path("path").asText()), change.path("deletionTimestamp").asLong());
+                    removed.put(
+                            LogActions.escaped(change.path("path").asText()),
+                            change.path("deletionTimestamp").asLong());
                 }
             }
         }
@@ -59,12 +62,16 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
 
     /** Returns the action {@code commitInfo} for the next version. Its time is later than that of the last, whatever the clocks say. */
     static ObjectNode newInfo(DeltaLog log, TableDefinition table, String operation, long now) throws IOException {
-        long last = log.latest() < 0 ? 0 : log.timeOf(log.latest()).map(Instant::toEpochMilli).orElse(0L);
+        long last = log.latest() < 0
+                ? 0
+                : log.timeOf(log.latest()).map(Instant::toEpochMilli).orElse(0L);
         ObjectNode info = DeltaLog.JSON.createObjectNode();
         if (table.isEnabled("delta.enableInCommitTimestamps")) {
             info.put("inCommitTimestamp", Math.max(now, last + 1));
         }
-        return info.put("timestamp", Math.max(now, last + 1)).put("operation", operation).put("engineInfo", "Akkord");
+        return info.put("timestamp", Math.max(now, last + 1))
+                .put("operation", operation)
+                .put("engineInfo", "Akkord");
     }
 
     static ObjectNode action(ObjectNode info) {
@@ -83,14 +90,21 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
     /** Returns the result of the write with an ID, if this is its commit. */
     Optional<DeltaCommit> resultOf(String id) {
         JsonNode metrics = info.path("operationMetrics");
-        return Optional.of(new DeltaCommit(version, metrics.path("numOutputRows").asLong(), metrics.path("numDeletedRows").asLong(), added.size(), removed.size()))
+        return Optional.of(new DeltaCommit(
+                        version,
+                        metrics.path("numOutputRows").asLong(),
+                        metrics.path("numDeletedRows").asLong(),
+                        added.size(),
+                        removed.size()))
                 .filter(any -> info.path("txnId").asText().equals(id));
     }
 
     /** Whether this announces a vacuum that may delete the uncommitted files of a write which began at a time. */
     boolean vacuumsWritesOf(long time) {
         JsonNode given = info.path("operationParameters");
-        long retention = given.path("specifiedRetentionMillis").asLong(given.path("defaultRetentionMillis").asLong(0));
-        return info.path("operation").asText().equals(VACUUM) && time <= info.path("timestamp").asLong(Long.MAX_VALUE) - retention;
+        long retention = given.path("specifiedRetentionMillis")
+                .asLong(given.path("defaultRetentionMillis").asLong(0));
+        return info.path("operation").asText().equals(VACUUM)
+                && time <= info.path("timestamp").asLong(Long.MAX_VALUE) - retention;
     }
 }

@@ -47,7 +47,10 @@ public record LoggedFile(
 
     /** Identifies the rows, so it changes when a deletion vector is added. */
     String id() {
-        return path + deletions.map(vector -> " " + vector.pathOrInlineDv + "@" + vector.offset.orElse(0)).orElse("");
+        return path
+                + deletions
+                        .map(vector -> " " + vector.pathOrInlineDv + "@" + vector.offset.orElse(0))
+                        .orElse("");
     }
 
     /** The number of rows that are not deleted. It is negative if the log does not tell. */

@@ -51,7 +51,8 @@ final class RowCast {
 
     /** Returns the value of a field, of rows whose columns are addressed by their positions. */
     String column(StructField field, List<Column> columns) {
-        List<SqlType> types = columns.stream().map(column -> SqlType.parse(column.type())).toList();
+        List<SqlType> types =
+                columns.stream().map(column -> SqlType.parse(column.type())).toList();
         return member(field, SqlType.nested(SqlType.Kind.STRUCT, Names.of(columns), types), i -> "#" + (i + 1), "");
     }
 
@@ -60,12 +61,22 @@ final class RowCast {
         int position = Names.indexOf(field.getName(), values.names());
         if (position < 0 && (!field.isNullable() || field.getMetadata().contains("CURRENT_DEFAULT"))) {
             throw new TableException("The rows lack the column " + path + " of the Delta table " + location + ", which "
-                    + (field.isNullable() ? "has a default value that Akkord does not fill in (allowColumnDefaults)" : "is NOT NULL")
+                    + (field.isNullable()
+                            ? "has a default value that Akkord does not fill in (allowColumnDefaults)"
+                            : "is NOT NULL")
                     + "; add the column");
         }
         return position < 0
                 ? nullOf(field.getDataType())
-                : withinLength(field, path, convert(access.apply(position), values.child(position), field.getDataType(), field.isNullable(), path));
+                : withinLength(
+                        field,
+                        path,
+                        convert(
+                                access.apply(position),
+                                values.child(position),
+                                field.getDataType(),
+                                field.isNullable(),
+                                path));
     }
 
     /** Spark stores {@code CHAR} and {@code VARCHAR} as strings, and leaves their lengths to the writers. */
@@ -76,36 +87,56 @@ final class RowCast {
         }
         Matcher length = LENGTH.matcher(declared.toString());
         if (!length.matches()) {
-            throw new TableException("The column " + path + " of the Delta table " + location + " has the type " + declared + ", which Akkord cannot write");
+            throw new TableException("The column " + path + " of the Delta table " + location + " has the type "
+                    + declared + ", which Akkord cannot write");
         }
         String padded = length.group(1) == null ? "rpad(" + value + ", " + length.group(2) + ", ' ')" : value;
-        return unless("length(" + value + ") > " + length.group(2), problem(path, declared, value, "shorten it"), padded);
+        return unless(
+                "length(" + value + ") > " + length.group(2), problem(path, declared, value, "shorten it"), padded);
     }
 
     private String convert(String value, SqlType from, DataType to, boolean mayBeNull, String path) {
         String converted = convert(value, from, to, path);
         return mayBeNull
                 ? converted
-                : unless(value + " IS NULL", Sql.text("The column " + path + " of the Delta table " + location + " is NOT NULL, but a row has no value"), converted);
+                : unless(
+                        value + " IS NULL",
+                        Sql.text("The column " + path + " of the Delta table " + location
+                                + " is NOT NULL, but a row has no value"),
+                        converted);
     }
 
     private String convert(String value, SqlType from, DataType to, String path) {
         String element = "e" + variables++;
         if (to instanceof StructType struct && from.kind() == SqlType.Kind.STRUCT) {
             return "CASE WHEN " + value + " IS NOT NULL THEN struct_pack("
-                    + Sql.list(struct.fields(), field -> Sql.name(naming.apply(field)) + " := "
-                            + member(field, from, i -> "struct_extract_at(" + value + ", " + (i + 1) + ")", path + "."))
+                    + Sql.list(
+                            struct.fields(),
+                            field -> Sql.name(naming.apply(field)) + " := "
+                                    + member(
+                                            field,
+                                            from,
+                                            i -> "struct_extract_at(" + value + ", " + (i + 1) + ")",
+                                            path + "."))
                     + ") END";
         } else if (to instanceof ArrayType list && from.kind() == SqlType.Kind.LIST) {
             return "list_transform(%s, lambda %s: %s)"
-                    .formatted(value, element, convert(element, from.child(0), list.getElementType(), list.containsNull(), path));
+                    .formatted(
+                            value,
+                            element,
+                            convert(element, from.child(0), list.getElementType(), list.containsNull(), path));
         } else if (to instanceof MapType map && from.kind() == SqlType.Kind.MAP) {
             return "map_from_entries(list_transform(map_entries(%s), lambda %s: {'key': %s, 'value': %s}))"
                     .formatted(
                             value,
                             element,
                             convert(element + ".key", from.child(0), map.getKeyType(), path),
-                            convert(element + ".value", from.child(1), map.getValueType(), map.isValueContainsNull(), path));
+                            convert(
+                                    element + ".value",
+                                    from.child(1),
+                                    map.getValueType(),
+                                    map.isValueContainsNull(),
+                                    path));
         }
         String type = schema.sqlType(to);
         String fits = to.isNested() || from.kind() != SqlType.Kind.SCALAR ? "false" : fits(value, from.text(), type);
@@ -132,10 +163,12 @@ final class RowCast {
             // Other values have several spellings, and that of their file is no longer known.
             return String.valueOf(isInteger(from));
         } else if (isText(from)) {
-            return cast + " IS NOT NULL AND regexp_full_match(trim(" + value + "::VARCHAR), " + Sql.text(spelling(to)) + ")";
+            return cast + " IS NOT NULL AND regexp_full_match(trim(" + value + "::VARCHAR), " + Sql.text(spelling(to))
+                    + ")";
         } else if (SqlType.scalar(from).isNumber() && SqlType.scalar(to).isNumber()) {
             // The double 0.1 is not exactly a float, but it is what the nearest float prints.
-            return returns + (to.equals("FLOAT") ? " OR TRY_CAST(" + cast + "::VARCHAR AS " + from + ") = " + value : "");
+            return returns
+                    + (to.equals("FLOAT") ? " OR TRY_CAST(" + cast + "::VARCHAR AS " + from + ") = " + value : "");
         }
         return "false";
     }
@@ -147,7 +180,9 @@ final class RowCast {
             case "DATE" -> DATE;
             case "TIMESTAMP" -> DATE + "(" + TIME + ")?";
             case "TIMESTAMP WITH TIME ZONE" -> DATE + "(" + TIME + "(Z|[-+]\\d\\d(:?\\d\\d)?)?)?";
-            default -> Value.scale(type).map(scale -> "(" + WHOLE + "|[-+]?)(\\.\\d{0," + scale + "}0*)?").orElse(".*");
+            default -> Value.scale(type)
+                    .map(scale -> "(" + WHOLE + "|[-+]?)(\\.\\d{0," + scale + "}0*)?")
+                    .orElse(".*");
         };
     }
 
@@ -157,7 +192,10 @@ final class RowCast {
 
     private String typeOf(DataType type) {
         if (type instanceof StructType struct) {
-            return "STRUCT(" + Sql.list(struct.fields(), field -> Sql.name(naming.apply(field)) + " " + typeOf(field.getDataType())) + ")";
+            return "STRUCT("
+                    + Sql.list(
+                            struct.fields(), field -> Sql.name(naming.apply(field)) + " " + typeOf(field.getDataType()))
+                    + ")";
         } else if (type instanceof MapType map) {
             return "MAP(" + typeOf(map.getKeyType()) + ", " + typeOf(map.getValueType()) + ")";
         }
@@ -165,7 +203,8 @@ final class RowCast {
     }
 
     private String problem(String path, Object type, String value, String advice) {
-        return Sql.text("The column " + path + " of the Delta table " + location + " has the type " + type + ", which cannot hold the value '")
+        return Sql.text("The column " + path + " of the Delta table " + location + " has the type " + type
+                        + ", which cannot hold the value '")
                 + " || left(" + value + "::VARCHAR, 80) || " + Sql.text("' unchanged; " + advice);
     }
 

@@ -30,7 +30,8 @@ final class SchemaChange {
         this.options = options;
         this.former = former;
         this.startsAfresh = former.isEmpty() || options.mode() == WriteOptions.Mode.OVERWRITE_SCHEMA;
-        this.lastId = former.map(table -> table.properties().path(MAX_ID).asLong()).orElse(0L);
+        this.lastId =
+                former.map(table -> table.properties().path(MAX_ID).asLong()).orElse(0L);
     }
 
     List<String> partitionColumns() {
@@ -53,22 +54,33 @@ final class SchemaChange {
                 .map(key -> names.get(Names.require(key, names, "the table of new rows")))
                 .toList();
         ObjectNode schema = startsAfresh ? struct() : former.orElseThrow().schemaJson();
-        extend(schema, SqlType.nested(SqlType.Kind.STRUCT, names, columns.stream().map(column -> SqlType.parse(column.type())).toList()), "");
+        extend(
+                schema,
+                SqlType.nested(
+                        SqlType.Kind.STRUCT,
+                        names,
+                        columns.stream()
+                                .map(column -> SqlType.parse(column.type()))
+                                .toList()),
+                "");
         if (!startsAfresh && schema.equals(former.orElseThrow().schemaJson())) {
             return former.orElseThrow();
         }
-        ObjectNode metadata = former.map(table -> TableDefinition.parse(table.metadata())).orElseGet(this::newMetadata);
+        ObjectNode metadata =
+                former.map(table -> TableDefinition.parse(table.metadata())).orElseGet(this::newMetadata);
         metadata.put("schemaString", schema.toString());
         if (startsAfresh) {
             if (keys.size() == names.size()) {
-                throw new TableException("no column is left for the files after partitioning by " + keys + "; partition by fewer columns");
+                throw new TableException("no column is left for the files after partitioning by " + keys
+                        + "; partition by fewer columns");
             }
             keys.forEach(metadata.putArray("partitionColumns")::add);
         }
         if (isMapped()) {
             metadata.withObjectProperty("configuration").put(MAX_ID, Long.toString(lastId));
         }
-        return new TableDefinition(WriterFeatures.protocolFor(former.map(TableDefinition::protocol), schema), metadata.toString());
+        return new TableDefinition(
+                WriterFeatures.protocolFor(former.map(TableDefinition::protocol), schema), metadata.toString());
     }
 
     private ObjectNode newMetadata() {
@@ -83,7 +95,8 @@ final class SchemaChange {
     }
 
     private String derivedId(String purpose) {
-        return UUID.nameUUIDFromBytes((write.id() + " " + purpose).getBytes(StandardCharsets.UTF_8)).toString();
+        return UUID.nameUUIDFromBytes((write.id() + " " + purpose).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** Adds the fields that a type lacks. Values of another kind are left to the cast, which accepts only NULL for them. */
@@ -110,9 +123,11 @@ final class SchemaChange {
             } else if (startsAfresh || options.addsColumns()) {
                 fields.add(newField(name, values.child(i), prefix + name));
             } else {
-                throw new TableException("The Delta table " + write.location() + " has no column " + prefix + name
-                        + "; it has " + known.stream().map(prefix::concat).toList()
-                        + ". Rename or drop the column, or add it with mergeSchema() or, in SQL, WITH SCHEMA EVOLUTION");
+                throw new TableException(
+                        "The Delta table " + write.location() + " has no column " + prefix + name
+                                + "; it has "
+                                + known.stream().map(prefix::concat).toList()
+                                + ". Rename or drop the column, or add it with mergeSchema() or, in SQL, WITH SCHEMA EVOLUTION");
             }
         }
     }
@@ -122,7 +137,8 @@ final class SchemaChange {
         field.set("type", newType(values, path));
         ObjectNode metadata = field.put("nullable", true).putObject("metadata");
         if (isMapped()) {
-            metadata.put(DeltaSchema.ID, ++lastId).put(DeltaSchema.PHYSICAL_NAME, "col-" + derivedId("column " + lastId));
+            metadata.put(DeltaSchema.ID, ++lastId)
+                    .put(DeltaSchema.PHYSICAL_NAME, "col-" + derivedId("column " + lastId));
         }
         return field;
     }
@@ -130,7 +146,9 @@ final class SchemaChange {
     private JsonNode newType(SqlType values, String path) {
         ObjectNode type = DeltaLog.JSON.createObjectNode();
         switch (values.kind()) {
-            case LIST -> type.put("type", "array").<ObjectNode>set("elementType", newType(values.child(0), path)).put("containsNull", true);
+            case LIST -> type.put("type", "array")
+                    .<ObjectNode>set("elementType", newType(values.child(0), path))
+                    .put("containsNull", true);
             case MAP -> type.put("type", "map")
                     .<ObjectNode>set("keyType", newType(values.child(0), path))
                     .<ObjectNode>set("valueType", newType(values.child(1), path))

@@ -64,7 +64,8 @@ final class TableAtVersion {
     void forEachFile(Consumer<LoggedFile> action) throws IOException {
         forEachRow(
                 () -> snapshot.getScanBuilder().build().getScanFiles(engine, true),
-                row -> action.accept(LoggedFile.of(new AddFile(row.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL)))));
+                row -> action.accept(
+                        LoggedFile.of(new AddFile(row.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL)))));
     }
 
     /** Passes on what a checkpoint holds, which includes the removals within the table's retention period. */

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /**
  * All that describes a table apart from its files. The metadata stays JSON, so that a change keeps what Akkord does not interpret.
  *
- * @param metadata the body of the log's action {@code metaData}
+ * @param metadata the body of the log's action "metaData"
  */
 public record TableDefinition(Protocol protocol, String metadata) {
 
@@ -28,12 +28,14 @@ public record TableDefinition(Protocol protocol, String metadata) {
         static final int WRITER_WITH_FEATURES = 7;
 
         static Protocol of(int reader, int writer, Collection<String> ofReader, Collection<String> ofWriter) {
-            return new Protocol(reader, writer, List.copyOf(new TreeSet<>(ofReader)), List.copyOf(new TreeSet<>(ofWriter)));
+            return new Protocol(
+                    reader, writer, List.copyOf(new TreeSet<>(ofReader)), List.copyOf(new TreeSet<>(ofWriter)));
         }
 
         ObjectNode action() {
             ObjectNode action = DeltaLog.JSON.createObjectNode();
-            ObjectNode body = action.putObject("protocol").put("minReaderVersion", reader).put("minWriterVersion", writer);
+            ObjectNode body =
+                    action.putObject("protocol").put("minReaderVersion", reader).put("minWriterVersion", writer);
             if (reader >= READER_WITH_FEATURES) {
                 readerFeatures.forEach(body.putArray("readerFeatures")::add);
             }
@@ -77,7 +79,8 @@ public record TableDefinition(Protocol protocol, String metadata) {
     }
 
     StructType schema() {
-        return DataTypeJsonSerDe.deserializeStructType(parse(metadata).path("schemaString").asText());
+        return DataTypeJsonSerDe.deserializeStructType(
+                parse(metadata).path("schemaString").asText());
     }
 
     List<Column> columns() {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.Concurrently;
 import io.delta.kernel.internal.TableConfig;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
  */
 public final class Vacuum {
     /** Where writers put data: into the table's directory, those of partitions, or those with a random prefix. */
-    private static final Pattern DATA = Pattern.compile("(?s)(?:(?:[^/=]+=[^/]*|\\p{Alnum}{1,2})/)*[^/._][^/]*\\.parquet");
+    private static final Pattern DATA =
+            Pattern.compile("(?s)(?:(?:[^/=]+=[^/]*|\\p{Alnum}{1,2})/)*[^/._][^/]*\\.parquet");
 
     private static final Pattern CHECKPOINT = Pattern.compile("\\d{20}\\.checkpoint\\.parquet");
 
@@ -45,14 +46,16 @@ public final class Vacuum {
     }
 
     /** An effect that does no harm if it is repeated. Returns the number of data files that it has deleted. */
-    public static long run(DeltaWrite write, Optional<Duration> retention, boolean isForced) throws IOException, SQLException {
+    public static long run(DeltaWrite write, Optional<Duration> retention, boolean isForced)
+            throws IOException, SQLException {
         List<StoredFile> files = dataFiles(write.openLog());
         Map<StoredFile, Long> times = new HashMap<>();
         while (true) {
             try (Workspace workspace = Workspace.open()) {
                 Vacuum vacuum = new Vacuum(write.openLog(), workspace, retention);
                 vacuum.requireAllowed(isForced);
-                ObjectNode info = LoggedCommit.newInfo(vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, Surroundings.timestamp());
+                ObjectNode info = LoggedCommit.newInfo(
+                        vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, Surroundings.timestamp());
                 long now = info.path("timestamp").asLong();
                 List<StoredFile> unneeded = vacuum.unneeded(files, now, times);
                 if (unneeded.isEmpty() || vacuum.announce(info)) {
@@ -77,14 +80,16 @@ public final class Vacuum {
                 .distinct()
                 .toList();
         return all.stream()
-                .filter(file -> DATA.matcher(file.url().substring(start)).matches() && others.stream().noneMatch(file.url()::startsWith))
+                .filter(file -> DATA.matcher(file.url().substring(start)).matches()
+                        && others.stream().noneMatch(file.url()::startsWith))
                 .toList();
     }
 
     private void requireAllowed(boolean isForced) {
         new WriterFeatures(log.location(), state.definition()).requireKnown();
         if (retention < 0 || (retention < tableRetention && !isForced)) {
-            throw new TableException("The Delta table " + log.location() + " keeps files for " + Duration.ofMillis(tableRetention).toHours()
+            throw new TableException("The Delta table " + log.location() + " keeps files for "
+                    + Duration.ofMillis(tableRetention).toHours()
                     + " hours, and a shorter period could delete files that queries are reading. If none is running, use"
                     + " forceVacuum or, in SQL, FORCE");
         }
@@ -96,25 +101,30 @@ public final class Vacuum {
     }
 
     /** @param times caches when the files of other programs were written */
-    private List<StoredFile> unneeded(List<StoredFile> files, long now, Map<StoredFile, Long> times) throws IOException {
+    private List<StoredFile> unneeded(List<StoredFile> files, long now, Map<StoredFile, Long> times)
+            throws IOException {
         Map<String, Long> neededUntil = neededUntil(now - retention);
         List<StoredFile> unneeded = new ArrayList<>();
         List<StoredFile> foreign = new ArrayList<>();
         for (StoredFile file : files) {
-            Optional<Long> time = Optional.ofNullable(neededUntil.get(nameOf(file.url()))).or(() -> DataFileNames.startOfWrite(file.name()));
+            Optional<Long> time = Optional.ofNullable(neededUntil.get(nameOf(file.url())))
+                    .or(() -> DataFileNames.startOfWrite(file.name()));
             if (time.isEmpty()) {
                 foreign.add(file);
             } else if (time.get() <= now - retention) {
                 unneeded.add(file);
             }
         }
-        List<StoredFile> unknown = foreign.stream().filter(file -> !times.containsKey(file)).toList();
+        List<StoredFile> unknown =
+                foreign.stream().filter(file -> !times.containsKey(file)).toList();
         List<Optional<Instant>> found = Concurrently.map(unknown, log.storage()::lastModified);
         for (int i = 0; i < unknown.size(); i++) {
             times.put(unknown.get(i), found.get(i).map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));
         }
         // Other programs do not look for the announcement, so their writes always get the table's own period.
-        foreign.stream().filter(file -> times.getOrDefault(file, now) < now - Math.max(retention, tableRetention)).forEach(unneeded::add);
+        foreign.stream()
+                .filter(file -> times.getOrDefault(file, now) < now - Math.max(retention, tableRetention))
+                .forEach(unneeded::add);
         return unneeded;
     }
 
@@ -124,7 +134,10 @@ public final class Vacuum {
         state.forEachAction(action -> {
             JsonNode file = action.path(action.hasNonNull("add") ? "add" : "remove");
             if (file.isObject()) {
-                times.merge(nameOf(log.dataUrl(file.path("path").asText())), file.path("deletionTimestamp").asLong(Long.MAX_VALUE), Math::max);
+                times.merge(
+                        nameOf(log.dataUrl(file.path("path").asText())),
+                        file.path("deletionTimestamp").asLong(Long.MAX_VALUE),
+                        Math::max);
             }
         });
         if (retention > tableRetention) {
@@ -143,7 +156,9 @@ public final class Vacuum {
 
     /** Returns -1 if the log begins later, or does not tell. */
     private long lastVersionUntil(long time) throws IOException {
-        boolean isCovered = log.timeOf(log.earliest()).filter(first -> first.toEpochMilli() <= time).isPresent();
+        boolean isCovered = log.timeOf(log.earliest())
+                .filter(first -> first.toEpochMilli() <= time)
+                .isPresent();
         return isCovered ? log.versionAt(Instant.ofEpochMilli(time)) : -1;
     }
 
@@ -159,13 +174,22 @@ public final class Vacuum {
         if (!state.setting(TableConfig.EXPIRED_LOG_CLEANUP_ENABLED)) {
             return;
         }
-        long expired = lastVersionUntil(now - Math.max(state.setting(TableConfig.LOG_RETENTION), Math.max(retention, tableRetention)));
-        Optional<StoredFile> kept = log.files().headMap(DeltaLog.FOLDER + DeltaLog.prefix(expired + 1), false).descendingMap().values().stream()
+        long expired = lastVersionUntil(
+                now - Math.max(state.setting(TableConfig.LOG_RETENTION), Math.max(retention, tableRetention)));
+        Optional<StoredFile> kept = log
+                .files()
+                .headMap(DeltaLog.FOLDER + DeltaLog.prefix(expired + 1), false)
+                .descendingMap()
+                .values()
+                .stream()
                 .filter(file -> CHECKPOINT.matcher(file.name()).matches())
                 .findFirst();
         if (kept.isPresent()) {
-            String end = DeltaLog.FOLDER + kept.get().name().substring(0, kept.get().name().indexOf('.'));
-            for (StoredFile file : log.files().subMap(DeltaLog.FOLDER + DeltaLog.prefix(0), end).values()) {
+            String end = DeltaLog.FOLDER
+                    + kept.get().name().substring(0, kept.get().name().indexOf('.'));
+            for (StoredFile file : log.files()
+                    .subMap(DeltaLog.FOLDER + DeltaLog.prefix(0), end)
+                    .values()) {
                 delete(log, file);
             }
         }

@@ -17,9 +17,22 @@ record WriterFeatures(String location, TableDefinition table) {
 
     /** A table may list these. Some of them are refused as soon as it makes use of them. */
     private static final Set<String> KNOWN = Set.of(
-            "appendOnly", "invariants", "checkConstraints", "changeDataFeed", "generatedColumns", "columnMapping",
-            "identityColumns", "allowColumnDefaults", "deletionVectors", LOCAL_TIMESTAMPS, "domainMetadata",
-            "v2Checkpoint", "vacuumProtocolCheck", "inCommitTimestamp", "typeWidening", "variantType");
+            "appendOnly",
+            "invariants",
+            "checkConstraints",
+            "changeDataFeed",
+            "generatedColumns",
+            "columnMapping",
+            "identityColumns",
+            "allowColumnDefaults",
+            "deletionVectors",
+            LOCAL_TIMESTAMPS,
+            "domainMetadata",
+            "v2Checkpoint",
+            "vacuumProtocolCheck",
+            "inCommitTimestamp",
+            "typeWidening",
+            "variantType");
 
     /** The features that a column's metadata turns on. They hold expressions of Spark's SQL, or counters. */
     private static final Map<String, String> OF_COLUMNS = new TreeMap<>(Map.of(
@@ -29,8 +42,20 @@ record WriterFeatures(String location, TableDefinition table) {
 
     /** What each writer version before 7 adds to the one before it. */
     private static final Map<String, Integer> IMPLIED = Map.of(
-            "appendOnly", 2, "invariants", 2, "checkConstraints", 3, "changeDataFeed", 4, "generatedColumns", 4,
-            "columnMapping", 5, "identityColumns", 6);
+            "appendOnly",
+            2,
+            "invariants",
+            2,
+            "checkConstraints",
+            3,
+            "changeDataFeed",
+            4,
+            "generatedColumns",
+            4,
+            "columnMapping",
+            5,
+            "identityColumns",
+            6);
 
     /** For every commit, also one that keeps the rows. */
     void requireKnown() {
@@ -72,8 +97,8 @@ record WriterFeatures(String location, TableDefinition table) {
     /** @param rewritesFiles whether files may lose some of their rows, which the change feed would have to list */
     void requireRemoval(boolean rewritesFiles) {
         if (table.isEnabled("delta.appendOnly")) {
-            throw new TableException("The Delta table " + location + " has the feature appendOnly, so its rows cannot be"
-                    + " replaced or deleted");
+            throw new TableException("The Delta table " + location
+                    + " has the feature appendOnly, so its rows cannot be" + " replaced or deleted");
         }
         if (rewritesFiles && table.isEnabled("delta.enableChangeDataFeed")) {
             throw new TableException("The Delta table " + location + " uses the feature changeDataFeed, with which"
@@ -99,7 +124,9 @@ record WriterFeatures(String location, TableDefinition table) {
             ofReader.addAll(protocol.readerFeatures());
             ofWriter.addAll(protocol.writerFeatures());
             if (protocol.writer() < Protocol.WRITER_WITH_FEATURES) {
-                IMPLIED.keySet().stream().filter(feature -> IMPLIED.getOrDefault(feature, 0) <= protocol.writer()).forEach(ofWriter::add);
+                IMPLIED.keySet().stream()
+                        .filter(feature -> IMPLIED.getOrDefault(feature, 0) <= protocol.writer())
+                        .forEach(ofWriter::add);
             }
             if (ofWriter.contains("columnMapping")) {
                 ofReader.add("columnMapping");

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Session;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
-import io.akkord.storage.StoredFile;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.format.TableVersion;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another writer commits while a query computes its new rows. */
@@ -31,11 +30,14 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
 
     public static Long overtaken(Long id) {
         if (RUNS.incrementAndGet() <= overtakenRuns) {
-            CompletableFuture.runAsync(() -> {
-                try (Session second = new InlineSession()) {
-                    other.accept(Tables.in(second));
-                }
-            }, work -> new Thread(work).start()).join();
+            CompletableFuture.runAsync(
+                            () -> {
+                                try (Session second = new InlineSession()) {
+                                    other.accept(Tables.in(second));
+                                }
+                            },
+                            work -> new Thread(work).start())
+                    .join();
         }
         return id;
     }
@@ -49,23 +51,31 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
         RUNS.set(0);
         overtakenRuns = 1;
         other = overtaking;
-        return tables.sql("SELECT {0}(i) AS id, " + day + " AS day, 'slow' AS writer FROM range(" + id + ", " + (id + 1) + ") t(i)",
+        return tables.sql(
+                        "SELECT {0}(i) AS id, " + day + " AS day, 'slow' AS writer FROM range(" + id + ", " + (id + 1)
+                                + ") t(i)",
                         tables.function(Long.class, Long.class, DeltaConcurrencyTest::overtaken))
                 .write();
     }
 
     private static TableWriter fast(Tables tables, long id, int day) {
-        return tables.sql("SELECT " + id + "::BIGINT AS id, " + day + " AS day, 'fast' AS writer").write();
+        return tables.sql("SELECT " + id + "::BIGINT AS id, " + day + " AS day, 'fast' AS writer")
+                .write();
     }
 
     private void create() {
-        tables.sql("SELECT id, 1 AS day, 'old' AS writer FROM range(1, 3) t(id)").write().partitionBy("day").delta(url());
+        tables.sql("SELECT id, 1 AS day, 'old' AS writer FROM range(1, 3) t(id)")
+                .write()
+                .partitionBy("day")
+                .delta(url());
     }
 
     @Test
     void ofTwoWritersThatReplaceANewPartitionTheLaterStartsAgain() {
         create();
-        row(5, 2, second -> fast(second, 6, 2).replaceWhere("day = 2").delta(url())).replaceWhere("day = {0}", 2).delta(url());
+        row(5, 2, second -> fast(second, 6, 2).replaceWhere("day = 2").delta(url()))
+                .replaceWhere("day = {0}", 2)
+                .delta(url());
 
         assertThat(rows(url())).containsExactly("[1, 1, old]", "[2, 1, old]", "[5, 2, slow]");
         assertThat(RUNS).hasValue(2);
@@ -74,29 +84,43 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
     @Test
     void writersOfOtherRowsDoNotConflict() {
         create();
-        row(5, 2, second -> fast(second, 6, 3).replaceWhere("day = 3").delta(url())).replaceWhere("day = 2").delta(url());
+        row(5, 2, second -> fast(second, 6, 3).replaceWhere("day = 3").delta(url()))
+                .replaceWhere("day = 2")
+                .delta(url());
         assertThat(RUNS).hasValue(1);
-        row(1, 1, second -> fast(second, 6, 3).merge("id").delta(url())).merge("id").delta(url());
+        row(1, 1, second -> fast(second, 6, 3).merge("id").delta(url()))
+                .merge("id")
+                .delta(url());
         assertThat(RUNS).hasValue(1);
         row(7, 1, second -> fast(second, 7, 1).append().delta(url())).append().delta(url());
         assertThat(RUNS).hasValue(1);
 
-        assertThat(rows(url())).containsExactly("[1, 1, slow]", "[2, 1, old]", "[5, 2, slow]", "[6, 3, fast]", "[7, 1, fast]", "[7, 1, slow]");
+        assertThat(rows(url()))
+                .containsExactly(
+                        "[1, 1, slow]", "[2, 1, old]", "[5, 2, slow]", "[6, 3, fast]", "[7, 1, fast]", "[7, 1, slow]");
     }
 
     @Test
     void twoMergesOfOneNewKeyLeaveOneRowAndTwoMergesIntoOneFileKeepBoth() {
         create();
-        row(9, 1, second -> fast(second, 9, 2).merge("id").delta(url())).merge("id").delta(url());
-        row(1, 1, second -> fast(second, 2, 1).merge("id").delta(url())).merge("id").delta(url());
+        row(9, 1, second -> fast(second, 9, 2).merge("id").delta(url()))
+                .merge("id")
+                .delta(url());
+        row(1, 1, second -> fast(second, 2, 1).merge("id").delta(url()))
+                .merge("id")
+                .delta(url());
 
         assertThat(rows(url())).containsExactly("[1, 1, slow]", "[2, 1, fast]", "[9, 1, slow]");
     }
 
     @Test
     void ofTwoWritersThatCreateATableOneAppendsOrFails() {
-        row(1, 1, second -> fast(second, 2, 1).append().delta(url() + "/a")).append().delta(url() + "/a");
-        assertThatThrownBy(() -> row(1, 1, second -> fast(second, 2, 1).delta(url() + "/b")).delta(url() + "/b")).hasMessageContaining("exists");
+        row(1, 1, second -> fast(second, 2, 1).append().delta(url() + "/a"))
+                .append()
+                .delta(url() + "/a");
+        assertThatThrownBy(() -> row(1, 1, second -> fast(second, 2, 1).delta(url() + "/b"))
+                        .delta(url() + "/b"))
+                .hasMessageContaining("exists");
 
         assertThat(rows(url() + "/a")).containsExactly("[1, 1, slow]", "[2, 1, fast]");
         assertThat(rows(url() + "/b")).containsExactly("[2, 1, fast]");
@@ -106,16 +130,23 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
     void aWriteThatReadsItsOwnTableSeesTheRowsOfAWriterThatOvertakesIt() {
         create();
         var unused = row(0, 0, second -> fast(second, 3, 1).append().delta(url()));
-        tables.sql("SELECT {0}(max(id)) + 1 AS id, 1 AS day FROM {1}", tables.function(Long.class, Long.class, DeltaConcurrencyTest::overtaken), tables.delta(url() + "/"))
-                .write().append().delta(url());
+        tables.sql(
+                        "SELECT {0}(max(id)) + 1 AS id, 1 AS day FROM {1}",
+                        tables.function(Long.class, Long.class, DeltaConcurrencyTest::overtaken),
+                        tables.delta(url() + "/"))
+                .write()
+                .append()
+                .delta(url());
 
         assertThat(rows(url(), "SELECT list(id ORDER BY id) FROM {0}")).containsExactly("[[1, 2, 3, 4]]");
     }
 
     @Test
+    @Tag("release")
     void aWriterThatIsAlwaysOvertakenGivesUpWithoutACommit() {
         create();
-        TableWriter slow = row(1, 1, second -> fast(second, 1, 1).merge("id").delta(url())).merge("id");
+        TableWriter slow =
+                row(1, 1, second -> fast(second, 1, 1).merge("id").delta(url())).merge("id");
         overtakenRuns = Integer.MAX_VALUE;
 
         assertThatThrownBy(() -> slow.delta(url())).hasMessageContainingAll("Another writer", "Nothing was committed");
@@ -126,8 +157,12 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
     void aWriteSurvivesACompactionAndAForcedVacuum() {
         create();
         fast(tables, 3, 1).append().delta(url());
-        row(1, 1, second -> DeltaTable.forPath(second, url()).compact()).merge("id").delta(url());
-        row(2, 1, second -> DeltaTable.forPath(second, url()).forceVacuum(Duration.ZERO)).append().delta(url());
+        row(1, 1, second -> DeltaTable.forPath(second, url()).compact())
+                .merge("id")
+                .delta(url());
+        row(2, 1, second -> DeltaTable.forPath(second, url()).forceVacuum(Duration.ZERO))
+                .append()
+                .delta(url());
 
         assertThat(RUNS).hasValue(2);
         assertThat(rows(url())).containsExactly("[1, 1, slow]", "[2, 1, old]", "[2, 1, slow]", "[3, 1, fast]");
@@ -139,7 +174,8 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
         fast(tables, 3, 1).overwrite().delta(url());
         FileTime old = FileTime.from(Instant.now().minus(Duration.ofDays(8)));
         Files.createFile(folder.resolve("day=1/uncommitted.parquet"));
-        for (String name : List.of("day=1/abandoned.parquet", "notes.txt", "backup/a.parquet", "eu/_delta_log/0.json", "eu/a.parquet")) {
+        for (String name : List.of(
+                "day=1/abandoned.parquet", "notes.txt", "backup/a.parquet", "eu/_delta_log/0.json", "eu/a.parquet")) {
             Files.createDirectories(folder.resolve(name).getParent());
             Files.setLastModifiedTime(Files.createFile(folder.resolve(name)), old);
         }
@@ -156,8 +192,12 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
 
     @Test
     void aVacuumDeletesTheLogBeforeAnExpiredCheckpoint() throws IOException {
-        commit("{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}", "{'commitInfo':{'timestamp':1}}",
-                metadata("'delta.checkpointInterval':'2','delta.logRetentionDuration':'interval 0 days','delta.deletedFileRetentionDuration':'interval 0 days'", field("id", "long", 0)));
+        commit(
+                "{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}",
+                "{'commitInfo':{'timestamp':1}}",
+                metadata(
+                        "'delta.checkpointInterval':'2','delta.logRetentionDuration':'interval 0 days','delta.deletedFileRetentionDuration':'interval 0 days'",
+                        field("id", "long", 0)));
         for (int id = 1; id <= 3; id++) {
             tables.sql("SELECT " + id + " AS id").write().append().delta(url());
         }

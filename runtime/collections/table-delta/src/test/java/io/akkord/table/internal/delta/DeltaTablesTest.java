@@ -3,35 +3,22 @@ package io.akkord.table.internal.delta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.Session;
-import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.Table;
-import io.akkord.table.Tables;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.TableVersion;
 import io.akkord.table.schema.TableException;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 class DeltaTablesTest extends WithDeltaTable {
 

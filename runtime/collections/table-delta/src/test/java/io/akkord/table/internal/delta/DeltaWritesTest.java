@@ -38,24 +38,34 @@ class DeltaWritesTest extends WithDeltaTable {
 
     @Test
     void eachModeChangesOnlyItsRowsAndEarlierVersionsStay() {
-        writing("FROM (VALUES (1, 'a', DATE '2026-01-01'), (2, 'b', '2026-01-02')) t(id, state, day)").partitionBy("day").delta(url());
+        writing("FROM (VALUES (1, 'a', DATE '2026-01-01'), (2, 'b', '2026-01-02')) t(id, state, day)")
+                .partitionBy("day")
+                .delta(url());
         assertThatThrownBy(() -> writing("SELECT 1 AS id").delta(url())).hasMessageContaining("exists");
         writing("SELECT '2026-01-02' AS DAY, 3 AS id").append().delta(url());
 
-        assertThat(writing("FROM (VALUES (2, 'B', '2026-01-03'), (4, 'd', NULL)) t(id, state, day)").merge("id").delta(url()))
+        assertThat(writing("FROM (VALUES (2, 'B', '2026-01-03'), (4, 'd', NULL)) t(id, state, day)")
+                        .merge("id")
+                        .delta(url()))
                 .isEqualTo(new DeltaCommit(2, 2, 1, 2, 1));
-        assertThat(rows(url())).containsExactly("[1, a, 2026-01-01]", "[2, B, 2026-01-03]", "[3, null, 2026-01-02]", "[4, d, null]");
+        assertThat(rows(url()))
+                .containsExactly("[1, a, 2026-01-01]", "[2, B, 2026-01-03]", "[3, null, 2026-01-02]", "[4, d, null]");
 
         TableWriter day = writing("SELECT 5 AS id, '2026-01-01' AS day");
-        assertThatThrownBy(() -> day.replaceWhere("day = {0}", LocalDate.of(2026, 1, 2)).delta(url())).hasMessageContaining("does not meet the condition");
+        assertThatThrownBy(() ->
+                        day.replaceWhere("day = {0}", LocalDate.of(2026, 1, 2)).delta(url()))
+                .hasMessageContaining("does not meet the condition");
         day.replaceWhere("day <= {0}", LocalDate.of(2026, 1, 2)).delta(url());
         assertThat(rows(url())).containsExactly("[2, B, 2026-01-03]", "[4, d, null]", "[5, null, 2026-01-01]");
 
-        assertThat(DeltaTable.forPath(tables, url()).delete("state > 'C'").rowsRemoved()).isEqualTo(1);
-        assertThat(tables.delta(url()).where("id = 2").write().overwrite().delta(url())).isEqualTo(new DeltaCommit(5, 1, 2, 1, 2));
+        assertThat(DeltaTable.forPath(tables, url()).delete("state > 'C'").rowsRemoved())
+                .isEqualTo(1);
+        assertThat(tables.delta(url()).where("id = 2").write().overwrite().delta(url()))
+                .isEqualTo(new DeltaCommit(5, 1, 2, 1, 2));
         assertThat(rows(url())).containsExactly("[2, B, 2026-01-03]");
 
-        assertThatThrownBy(() -> day.append().partitionBy("id").delta(url())).hasMessageContaining("partitioned by [day]");
+        assertThatThrownBy(() -> day.append().partitionBy("id").delta(url()))
+                .hasMessageContaining("partitioned by [day]");
         writing("SELECT 'x' AS id").overwrite().overwriteSchema().delta(url());
         assertThat(rows(url())).containsExactly("[x]");
         assertThat(tables.delta(url(), TableVersion.number(1)).count()).isEqualTo(3);
@@ -64,22 +74,39 @@ class DeltaWritesTest extends WithDeltaTable {
     @Test
     void aMergeRewritesOnlyTheFilesWithItsKeysAndUpdatesEveryRowOfAKey() throws IOException {
         for (int first = 0; first < 40; first += 10) {
-            writing("SELECT id, 'old' AS state FROM range(%d, %d) t(id)".formatted(first, first + 10)).append().delta(url());
+            writing("SELECT id, 'old' AS state FROM range(%d, %d) t(id)".formatted(first, first + 10))
+                    .append()
+                    .delta(url());
         }
         writing("SELECT 35 AS id, 'twice' AS state").append().delta(url());
 
-        assertThat(writing("SELECT unnest([3, 35, 99]) AS id, 'new' AS state").merge("id").delta(url()).filesRemoved()).isEqualTo(3);
-        assertThat(rows(url(), "SELECT id FROM {0} WHERE state <> 'old' ORDER BY id")).containsExactly("[3]", "[35]", "[35]", "[99]");
+        assertThat(writing("SELECT unnest([3, 35, 99]) AS id, 'new' AS state")
+                        .merge("id")
+                        .delta(url())
+                        .filesRemoved())
+                .isEqualTo(3);
+        assertThat(rows(url(), "SELECT id FROM {0} WHERE state <> 'old' ORDER BY id"))
+                .containsExactly("[3]", "[35]", "[35]", "[99]");
         assertThat(tables.delta(url()).count()).isEqualTo(42);
 
-        assertThatThrownBy(() -> writing("SELECT unnest([7, 8, 8]) AS id, 'x' AS state").merge("id").delta(url())).hasMessageContaining("[id] = [8]");
-        assertThatThrownBy(() -> writing("SELECT NULL AS id, 'x' AS state").merge("id").delta(url())).hasMessageContaining("no value for the key id");
-        assertThatThrownBy(() -> writing("SELECT 1 AS id").merge("id").delta(url())).hasMessageContaining("lack the column state");
+        assertThatThrownBy(() -> writing("SELECT unnest([7, 8, 8]) AS id, 'x' AS state")
+                        .merge("id")
+                        .delta(url()))
+                .hasMessageContaining("[id] = [8]");
+        assertThatThrownBy(() ->
+                        writing("SELECT NULL AS id, 'x' AS state").merge("id").delta(url()))
+                .hasMessageContaining("no value for the key id");
+        assertThatThrownBy(() -> writing("SELECT 1 AS id").merge("id").delta(url()))
+                .hasMessageContaining("lack the column state");
         assertThat(tables.delta(url()).explain()).contains("at version 5");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             1::INTEGER | 2.0 | 2
             1::INTEGER | 2.5 |
             1::INTEGER | 3000000000 |
@@ -110,18 +137,21 @@ class DeltaWritesTest extends WithDeltaTable {
         TableWriter second = writing("SELECT 1 AS n, " + value + " AS v").append();
 
         if (stored == null) {
-            assertThatThrownBy(() -> second.delta(url())).hasMessageContainingAll("The column v", "cannot hold the value");
+            assertThatThrownBy(() -> second.delta(url()))
+                    .hasMessageContainingAll("The column v", "cannot hold the value");
             assertThat(tables.delta(url()).count()).isEqualTo(1);
         } else {
             second.delta(url());
-            assertThat(rows(url(), "SELECT coalesce(v::VARCHAR, 'NULL') FROM {0} WHERE n = 1")).containsExactly("[" + stored + "]");
+            assertThat(rows(url(), "SELECT coalesce(v::VARCHAR, 'NULL') FROM {0} WHERE n = 1"))
+                    .containsExactly("[" + stored + "]");
         }
     }
 
     @Test
     void columnsAreAddedOnlyOnRequestAndAColumnWithoutValuesTakesNoNumbersAsText() throws IOException {
         writing("SELECT 1 AS id, {'a': 1} AS s, NULL::VARCHAR AS discount").delta(url());
-        TableWriter wider = writing("SELECT 2 AS id, {'a': 2, 'b': 'x'} AS s, TIMESTAMP '2026-01-01' AS seen").append();
+        TableWriter wider = writing("SELECT 2 AS id, {'a': 2, 'b': 'x'} AS s, TIMESTAMP '2026-01-01' AS seen")
+                .append();
 
         assertThatThrownBy(() -> wider.delta(url())).hasMessageContainingAll("no column s.b", "mergeSchema");
         wider.mergeSchema().delta(url());
@@ -131,33 +161,50 @@ class DeltaWritesTest extends WithDeltaTable {
                         "{'id': 2, 's': {'a': 2, 'b': x}, 'discount': NULL, 'seen': '2026-01-01 00:00:00'}");
         assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
                 .contains("\"writerFeatures\":[\"appendOnly\",\"invariants\",\"timestampNtz\"]");
-        assertThatThrownBy(() -> writing("SELECT 9 AS discount").append().delta(url())).hasMessageContaining("has no values yet");
-        assertThatThrownBy(() -> writing("SELECT INTERVAL 1 DAY AS wait").append().mergeSchema().delta(url())).hasMessageContaining("INTERVAL, which Delta Lake lacks");
+        assertThatThrownBy(() -> writing("SELECT 9 AS discount").append().delta(url()))
+                .hasMessageContaining("has no values yet");
+        assertThatThrownBy(() -> writing("SELECT INTERVAL 1 DAY AS wait")
+                        .append()
+                        .mergeSchema()
+                        .delta(url()))
+                .hasMessageContaining("INTERVAL, which Delta Lake lacks");
     }
 
     @Test
     void partitionValuesComeBackAsTheyWereWrittenOrAreRefused() {
-        Table odd = tables.sql("SELECT unnest(['NULL', NULL, 'a/b=50%+é', 'Ulm', 'ULM', '.', '__HIVE_DEFAULT_PARTITION__', ' ', repeat('x', 200)]) AS \"_city\","
-                + " TIMESTAMPTZ '2026-01-01 10:00:00.000001+02' AS time, 1.50 AS price, 1 AS n");
+        Table odd = tables.sql(
+                "SELECT unnest(['NULL', NULL, 'a/b=50%+é', 'Ulm', 'ULM', '.', '__HIVE_DEFAULT_PARTITION__', ' ', repeat('x', 200)]) AS \"_city\","
+                        + " TIMESTAMPTZ '2026-01-01 10:00:00.000001+02' AS time, 1.50 AS price, 1 AS n");
         odd.write().partitionBy("_city", "time", "price").delta(url());
 
         assertThat(texts(tables.delta(url()))).containsExactlyInAnyOrderElementsOf(texts(odd));
         assertThat(tables.delta(url()).guesses()).isEmpty();
-        assertThatThrownBy(() -> odd.with("_city", "''").write().append().delta(url())).hasMessageContaining("cannot hold the value ''");
+        assertThatThrownBy(() -> odd.with("_city", "''").write().append().delta(url()))
+                .hasMessageContaining("cannot hold the value ''");
     }
 
     @Test
     void statisticsSkipFilesButNeverARowThatMatches() throws IOException {
-        writing("SELECT 1 AS n, repeat('a', 40) || 'z' AS s, 'nan'::DOUBLE AS x, TIMESTAMP '2026-01-01 00:00:00.0009' AS t UNION ALL SELECT 2, 'a', 1, TIMESTAMP '2025-01-01'").delta(url());
+        writing(
+                        "SELECT 1 AS n, repeat('a', 40) || 'z' AS s, 'nan'::DOUBLE AS x, TIMESTAMP '2026-01-01 00:00:00.0009' AS t UNION ALL SELECT 2, 'a', 1, TIMESTAMP '2025-01-01'")
+                .delta(url());
         List<StoredFile> first = Storage.unguarded().files(url(), 1);
-        writing("SELECT 7 AS n, 'b' AS s, 0 AS x, TIMESTAMP '2027-01-01' AS t").append().delta(url());
+        writing("SELECT 7 AS n, 'b' AS s, 0 AS x, TIMESTAMP '2027-01-01' AS t")
+                .append()
+                .delta(url());
 
-        assertThat(rows(url(), "SELECT n FROM {0} WHERE s = repeat('a', 40) || 'z' AND x > 5 AND t > '2026-01-01 00:00:00.0005'")).containsExactly("[1]");
+        assertThat(
+                        rows(
+                                url(),
+                                "SELECT n FROM {0} WHERE s = repeat('a', 40) || 'z' AND x > 5 AND t > '2026-01-01 00:00:00.0005'"))
+                .containsExactly("[1]");
         for (StoredFile file : first) {
             Files.delete(Path.of(file.url()));
         }
         for (String condition : List.of("n > 2", "s >= 'b'", "t > '2026-06-01'")) {
-            assertThat(tables.delta(url()).where(condition).count()).as(condition).isEqualTo(1);
+            assertThat(tables.delta(url()).where(condition).count())
+                    .as(condition)
+                    .isEqualTo(1);
         }
     }
 
@@ -166,15 +213,22 @@ class DeltaWritesTest extends WithDeltaTable {
     void aTableWithColumnMappingGetsPhysicalNamesAndNewIds(String mode) throws Exception {
         commit(
                 PROTOCOL.formatted("columnMapping"),
-                metadata("'delta.columnMapping.mode':'" + mode + "','delta.columnMapping.maxColumnId':'5'", field("a", "long", 1)),
+                metadata(
+                        "'delta.columnMapping.mode':'" + mode + "','delta.columnMapping.maxColumnId':'5'",
+                        field("a", "long", 1)),
                 add("0.parquet", "SELECT 5 AS p0, 7 AS p1", ""));
 
-        writing("SELECT 8 AS a, [{'x': 1}] AS b, MAP {'k': {'y': 2}} AS c").merge("a").mergeSchema().delta(url());
+        writing("SELECT 8 AS a, [{'x': 1}] AS b, MAP {'k': {'y': 2}} AS c")
+                .merge("a")
+                .mergeSchema()
+                .delta(url());
         writing("SELECT 9 AS a, NULL AS b").append().delta(url());
         DeltaTable.forPath(tables, url()).compact();
 
-        assertThat(rows(url(), "SELECT a, b[1].x, c['k'].y FROM {0} ORDER BY a")).containsExactly("[7, null, null]", "[8, 1, 2]", "[9, null, null]");
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json"))).contains("maxColumnId\":\"9\"");
+        assertThat(rows(url(), "SELECT a, b[1].x, c['k'].y FROM {0} ORDER BY a"))
+                .containsExactly("[7, null, null]", "[8, 1, 2]", "[9, null, null]");
+        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
+                .contains("maxColumnId\":\"9\"");
     }
 
     @Test
@@ -184,13 +238,17 @@ class DeltaWritesTest extends WithDeltaTable {
         commit(
                 PROTOCOL.formatted("deletionVectors"),
                 metadata("", field("n", "long", 0)),
-                add("a b.parquet", "FROM range(4) t(n)", ",'deletionVector':{'storageType':'p','pathOrInlineDv':'%s','offset':1,'sizeInBytes':%d,'cardinality':2}"
-                        .formatted(folder.resolve("v.bin").toUri(), vector.length - 9)));
+                add(
+                        "a b.parquet",
+                        "FROM range(4) t(n)",
+                        ",'deletionVector':{'storageType':'p','pathOrInlineDv':'%s','offset':1,'sizeInBytes':%d,'cardinality':2}"
+                                .formatted(folder.resolve("v.bin").toUri(), vector.length - 9)));
 
         writing("SELECT 3 AS n").merge("n").delta(url());
 
         assertThat(rows(url())).containsExactly("[2]", "[3]");
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json"))).contains("\"path\":\"a b.parquet\"", "\"cardinality\":2");
+        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
+                .contains("\"path\":\"a b.parquet\"", "\"cardinality\":2");
     }
 
     @Test
@@ -202,7 +260,9 @@ class DeltaWritesTest extends WithDeltaTable {
         assertThatThrownBy(() -> row.append().delta(url())).hasMessageContaining("rowTracking");
         assertThatThrownBy(DeltaTable.forPath(tables, url())::vacuum).hasMessageContaining("rowTracking");
 
-        commit("{'protocol':{'minReaderVersion':1,'minWriterVersion':4}}", metadata("'delta.constraints.big':'n > 5'", column));
+        commit(
+                "{'protocol':{'minReaderVersion':1,'minWriterVersion':4}}",
+                metadata("'delta.constraints.big':'n > 5'", column));
         assertThatThrownBy(() -> row.append().delta(url())).hasMessageContaining("checkConstraints");
         commit(metadata("", column.replace("`metadata`:{", "`metadata`:{`delta.generationExpression`:`1`,")));
         assertThatThrownBy(() -> row.append().delta(url())).hasMessageContaining("generatedColumns");
@@ -210,11 +270,16 @@ class DeltaWritesTest extends WithDeltaTable {
         assertThatThrownBy(() -> row.overwrite().delta(url())).hasMessageContaining("appendOnly");
         commit(metadata("'delta.enableChangeDataFeed':'true'", column.replace("true", "false")));
         assertThatThrownBy(() -> row.merge("n").delta(url())).hasMessageContaining("changeDataFeed");
-        assertThatThrownBy(() -> writing("SELECT NULL AS n").append().delta(url())).hasMessageContaining("NOT NULL");
+        assertThatThrownBy(() -> writing("SELECT NULL AS n").append().delta(url()))
+                .hasMessageContaining("NOT NULL");
 
-        commit(protocol.formatted("inCommitTimestamp"), metadata("'delta.enableInCommitTimestamps':'true'", column), "{'commitInfo':{'inCommitTimestamp':9000000000000}}");
+        commit(
+                protocol.formatted("inCommitTimestamp"),
+                metadata("'delta.enableInCommitTimestamps':'true'", column),
+                "{'commitInfo':{'inCommitTimestamp':9000000000000}}");
         row.append().delta(url());
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(6) + ".json"))).startsWith("{\"commitInfo\":{\"inCommitTimestamp\":9000000000001");
+        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(6) + ".json")))
+                .startsWith("{\"commitInfo\":{\"inCommitTimestamp\":9000000000001");
     }
 
     @Test
@@ -224,7 +289,9 @@ class DeltaWritesTest extends WithDeltaTable {
         assertThatThrownBy(() -> row.delta(url())).hasMessageContainingAll("holds other files", "notes.txt");
         row.delta(url() + "/table");
         assertThatThrownBy(() -> row.delta(url() + "/table/day=1")).hasMessageContaining("belongs to a table");
-        assertThatThrownBy(() -> row.parquet(url() + "/plain")).isInstanceOf(TableException.class).hasMessageContaining("delta(url)");
+        assertThatThrownBy(() -> row.parquet(url() + "/plain"))
+                .isInstanceOf(TableException.class)
+                .hasMessageContaining("delta(url)");
 
         try (MockS3 bucket = new MockS3()) {
             bucket.ignoreConditions();
@@ -236,7 +303,10 @@ class DeltaWritesTest extends WithDeltaTable {
     void oneDayOfManyInABucketTakesFewRequestsEvenJustBeforeACheckpoint() throws IOException {
         try (MockS3 bucket = new MockS3()) {
             for (int day = 0; day < 20; day++) {
-                writing("SELECT i, " + day + " AS day FROM range(3) t(i)").append().partitionBy("day").delta("s3://shop/t");
+                writing("SELECT i, " + day + " AS day FROM range(3) t(i)")
+                        .append()
+                        .partitionBy("day")
+                        .delta("s3://shop/t");
             }
             bucket.resetCounts();
 
@@ -248,7 +318,11 @@ class DeltaWritesTest extends WithDeltaTable {
     @Test
     void aNamedJobCommitsOnceAndIsPlannedAnewAfterAFailure() throws IOException {
         List<String> warnings = new ArrayList<>();
-        TableWriter job = tables.onGuess(warnings::add).csv(url() + "/in/*.csv").named("load").write().merge("id");
+        TableWriter job = tables.onGuess(warnings::add)
+                .csv(url() + "/in/*.csv")
+                .named("load")
+                .write()
+                .merge("id");
         String table = url() + "/table";
         writing("SELECT 1 AS id, 0 AS amount").delta(table);
         assertThatThrownBy(() -> job.delta(table)).isInstanceOf(TableException.class);
@@ -281,17 +355,27 @@ class DeltaWritesTest extends WithDeltaTable {
                     "merge with schema evolution into 'URL' as t using changes s on t.id = s.id and s.day = t.day when matched then update set * when not matched then insert *",
                     "delete from 'URL' where id = {0} -- the first",
                     "vacuum 'URL' retain 0 hours force")) {
-                if (sql.execute(statement.replace("URL", url()), List.of(1, 2)) instanceof StatementResult.ToCommit commit) {
+                if (sql.execute(statement.replace("URL", url()), List.of(1, 2))
+                        instanceof StatementResult.ToCommit commit) {
                     reports.add(commit.change().get().replace(url(), "URL"));
                 }
             }
             assertThat(rows(url())).containsExactly("[2, B, 1, true]", "[4, null, 3, null]", "[5, null, 2, null]");
-            assertThat(reports).contains("URL exists already", "joined 2 files into 1 in version 3 of URL", "wrote 1 row and removed 1 row in version 5 of URL", "deleted 5 files of URL");
+            assertThat(reports)
+                    .contains(
+                            "URL exists already",
+                            "joined 2 files into 1 in version 3 of URL",
+                            "wrote 1 row and removed 1 row in version 5 of URL",
+                            "deleted 5 files of URL");
 
-            assertThatThrownBy(() -> run(sql, "merge into 'URL' t using changes s on t.id = s.id when matched then delete")).hasMessageContaining("expects WHEN MATCHED THEN UPDATE");
-            assertThatThrownBy(() -> run(sql, "merge into 'URL' t using changes s on t.id = s.day")).hasMessageContaining("same name");
+            assertThatThrownBy(() ->
+                            run(sql, "merge into 'URL' t using changes s on t.id = s.id when matched then delete"))
+                    .hasMessageContaining("expects WHEN MATCHED THEN UPDATE");
+            assertThatThrownBy(() -> run(sql, "merge into 'URL' t using changes s on t.id = s.day"))
+                    .hasMessageContaining("same name");
             assertThatThrownBy(() -> run(sql, "insert into 'URL' select 1")).hasMessageContaining("BY NAME");
-            assertThatThrownBy(() -> run(sql, "insert into 'URL-typo' by name select 1 as id")).hasMessageContaining("not a Delta table");
+            assertThatThrownBy(() -> run(sql, "insert into 'URL-typo' by name select 1 as id"))
+                    .hasMessageContaining("not a Delta table");
             run(sql, "insert overwrite 'URL' from changes");
             assertThat(rows(url())).containsExactly("[2, B, 1, true]");
             run(sql, "create or replace table 'URL' as select 'x' as id");
@@ -300,6 +384,9 @@ class DeltaWritesTest extends WithDeltaTable {
     }
 
     private void run(SqlSession sql, String statement) {
-        assertThat(((StatementResult.ToCommit) sql.execute(statement.replace("URL", url()), List.of())).change().get()).startsWith("wrote");
+        assertThat(((StatementResult.ToCommit) sql.execute(statement.replace("URL", url()), List.of()))
+                        .change()
+                        .get())
+                .startsWith("wrote");
     }
 }

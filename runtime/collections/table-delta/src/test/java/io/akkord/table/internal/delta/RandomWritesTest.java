@@ -1,30 +1,27 @@
 package io.akkord.table.internal.delta;
 
-import java.util.stream.Stream;
-import io.akkord.storage.testkit.Jars;
-import java.io.File;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.storage.Storage;
+import io.akkord.storage.testkit.Jars;
 import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.DeltaTable;
-import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.TableVersion;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,8 +31,15 @@ class RandomWritesTest extends WithDeltaTable {
     private static final int STEPS = 12;
     private static final List<String> PARTITIONS = List.of("", "day", "city,day", "city");
     private static final List<String> CONDITIONS = List.of(
-            "day = DATE '2026-01-02'", "city = 'a/b=50%+é'", "city IS NULL", "id % 3 = 0", "id >= 20 AND id < 30", "amount > 12345678901234590.5",
-            "note > 'éééééééééééééééééééééééééééééééééé2'", "seen > TIMESTAMP '2026-01-01 00:00:00.000020'", "ratio < 2.25");
+            "day = DATE '2026-01-02'",
+            "city = 'a/b=50%+é'",
+            "city IS NULL",
+            "id % 3 = 0",
+            "id >= 20 AND id < 30",
+            "amount > 12345678901234590.5",
+            "note > 'éééééééééééééééééééééééééééééééééé2'",
+            "seen > TIMESTAMP '2026-01-01 00:00:00.000020'",
+            "ratio < 2.25");
     private static final String ROWS =
             """
             SELECT id, ['New York', 'a/b=50%%+é', NULL, '01'][1 + (hash(id, %1$d) %% 4)::INT] AS city,
@@ -100,7 +104,8 @@ class RandomWritesTest extends WithDeltaTable {
 
         private void applyTo(Workspace oracle, Operation operation, String rows, String condition) throws SQLException {
             switch (operation) {
-                case MERGE -> oracle.execute("MERGE INTO " + model + " USING (" + rows + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT");
+                case MERGE -> oracle.execute("MERGE INTO " + model + " USING (" + rows
+                        + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT");
                 case DELETE, REPLACE -> oracle.execute("DELETE FROM " + model + " WHERE " + condition);
                 case OVERWRITE -> oracle.execute("DELETE FROM " + model);
                 case APPEND, COMPACT -> {}
@@ -112,7 +117,10 @@ class RandomWritesTest extends WithDeltaTable {
 
         private void applyWithAkkord(Operation operation, TableWriter rows, String condition) {
             switch (operation) {
-                case APPEND -> rows.append().mergeSchema().partitionBy(keys.isEmpty() ? new String[0] : keys.split(",")).delta(url);
+                case APPEND -> rows.append()
+                        .mergeSchema()
+                        .partitionBy(keys.isEmpty() ? new String[0] : keys.split(","))
+                        .delta(url);
                 case MERGE -> rows.merge("id").delta(url);
                 case REPLACE -> rows.replaceWhere(condition).delta(url);
                 case DELETE -> DeltaTable.forPath(tables, url).delete(condition);
@@ -127,7 +135,8 @@ class RandomWritesTest extends WithDeltaTable {
 
         void check(Workspace oracle) throws SQLException {
             for (Map.Entry<Long, List<String>> version : expected.entrySet()) {
-                assertThat(tables.sql(inTexts("{0}"), tables.delta(url, TableVersion.number(version.getKey()))).toList(String.class))
+                assertThat(tables.sql(inTexts("{0}"), tables.delta(url, TableVersion.number(version.getKey())))
+                                .toList(String.class))
                         .as("version %d of %s, read by Akkord", version.getKey(), url)
                         .isEqualTo(version.getValue());
                 assertThat(textsOf(Sql.text(url + "-" + version.getKey() + ".parquet"), oracle))
@@ -154,11 +163,16 @@ class RandomWritesTest extends WithDeltaTable {
     @Test
     @Tag("release")
     void twoHundredSequencesAreReadRightAndSparkReadsEveryNinth() throws Exception {
-        List<Sequence> sample = run(Integer.getInteger("delta.sequences", 200)).stream().filter(sequence -> sequence.seed % 9 == 1).toList();
+        List<Sequence> sample = run(Integer.getInteger("delta.sequences", 200)).stream()
+                .filter(sequence -> sequence.seed % 9 == 1)
+                .toList();
         String jars = String.join(File.pathSeparator, Jars.of("io.delta:delta-spark_2.13:4.0.0"));
 
         new PythonScript("AKKORD_SPARK", Assumptions::abort)
-                .run("read_with_spark.py", Stream.concat(Stream.of(jars), sample.stream().map(sequence -> sequence.url)).toArray());
+                .run(
+                        "read_with_spark.py",
+                        Stream.concat(Stream.of(jars), sample.stream().map(sequence -> sequence.url))
+                                .toArray());
 
         try (Workspace oracle = Workspace.open()) {
             for (Sequence sequence : sample) {
@@ -170,7 +184,8 @@ class RandomWritesTest extends WithDeltaTable {
     }
 
     private List<Sequence> run(int count) throws Exception {
-        List<Sequence> sequences = LongStream.rangeClosed(1, count).mapToObj(Sequence::new).toList();
+        List<Sequence> sequences =
+                LongStream.rangeClosed(1, count).mapToObj(Sequence::new).toList();
         try (Workspace oracle = Workspace.open()) {
             for (int step = 0; step < STEPS; step++) {
                 List<String> foreign = new ArrayList<>();
@@ -182,7 +197,8 @@ class RandomWritesTest extends WithDeltaTable {
                     sequence.remember(oracle);
                 }
             }
-            deltalake(sequences.stream().map(sequence -> sequence.url + "\tSAVE").toList());
+            deltalake(
+                    sequences.stream().map(sequence -> sequence.url + "\tSAVE").toList());
             for (Sequence sequence : sequences) {
                 sequence.check(oracle);
             }
@@ -191,6 +207,7 @@ class RandomWritesTest extends WithDeltaTable {
     }
 
     private void deltalake(List<String> steps) throws IOException, InterruptedException {
-        new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("change_delta.py", Files.write(folder.resolve("steps.tsv"), steps));
+        new PythonScript("AKKORD_PYTHON", Assumptions::abort)
+                .run("change_delta.py", Files.write(folder.resolve("steps.tsv"), steps));
     }
 }

@@ -43,7 +43,8 @@ final class Fields {
         } else if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
             map.forEach((key, entry) -> fields.put((String) key, entry));
             // Other maps may have another order in each process.
-            return Optional.of(map instanceof LinkedHashMap || map instanceof SortedMap ? fields : new TreeMap<>(fields));
+            return Optional.of(
+                    map instanceof LinkedHashMap || map instanceof SortedMap ? fields : new TreeMap<>(fields));
         } else {
             return Optional.empty();
         }

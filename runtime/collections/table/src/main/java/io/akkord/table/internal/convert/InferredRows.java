@@ -6,9 +6,9 @@ import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.FromEngine;
 import io.akkord.table.value.GivenRows;
+import io.akkord.table.value.NamedValues;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
-import io.akkord.table.value.NamedValues;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,8 +24,7 @@ public record InferredRows(SqlType row, long count) {
 
     /** Whether a record class leaves the type of a column to its values, as a row or a generic pair does. */
     public static boolean needsValues(Class<?> type) {
-        return type.getTypeParameters().length > 0
-                || NamedValues.class.isAssignableFrom(type);
+        return type.getTypeParameters().length > 0 || NamedValues.class.isAssignableFrom(type);
     }
 
     public static InferredRows of(List<?> rows) {
@@ -47,7 +46,8 @@ public record InferredRows(SqlType row, long count) {
     /** Returns the columns, if a table can have them. */
     public List<Column> checkedColumns() {
         List<Column> columns = IntStream.range(0, row.names().size())
-                .mapToObj(i -> new Column(row.names().get(i), ValueTypes.settled(row.child(i)).toString()))
+                .mapToObj(i -> new Column(
+                        row.names().get(i), ValueTypes.settled(row.child(i)).toString()))
                 .toList();
         if (columns.isEmpty()) {
             throw new TableException("columns cannot be inferred without any value; use records and pass their class:"

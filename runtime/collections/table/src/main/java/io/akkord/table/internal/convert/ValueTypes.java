@@ -75,7 +75,8 @@ final class ValueTypes {
     private static SqlType ofAlike(List<Object> values, String place, int depth) {
         Object first = values.get(0);
         if (Fields.elements(first).isPresent()) {
-            return list(of(values.stream().flatMap(each -> Fields.elements(each).orElseThrow().stream()), place, depth + 1));
+            return list(of(
+                    values.stream().flatMap(each -> Fields.elements(each).orElseThrow().stream()), place, depth + 1));
         }
         if (first instanceof Map) {
             return ofMaps(values.stream().<Map<?, ?>>map(Map.class::cast).toList(), place, depth);
@@ -96,10 +97,15 @@ final class ValueTypes {
 
     private static SqlType ofMaps(List<Map<?, ?>> maps, String place, int depth) {
         List<Map<String, @Nullable Object>> structs = fieldsOf(maps);
-        boolean areAlike = maps.stream().allMatch(map -> map.keySet().equals(maps.get(0).keySet()));
+        boolean areAlike =
+                maps.stream().allMatch(map -> map.keySet().equals(maps.get(0).keySet()));
         if (structs.size() == maps.size()
                 && (areAlike
-                        || structs.stream().flatMap(map -> map.keySet().stream()).distinct().count() <= MOST_UNITED_KEYS)) {
+                        || structs.stream()
+                                        .flatMap(map -> map.keySet().stream())
+                                        .distinct()
+                                        .count()
+                                <= MOST_UNITED_KEYS)) {
             return marked(struct(structs, place, depth), areAlike ? SAME_KEYS : OTHER_KEYS);
         }
         return map(
@@ -113,7 +119,8 @@ final class ValueTypes {
 
     /** Decides for each struct that was made of maps whether it stays one, once all values have been seen. */
     static SqlType settled(SqlType type) {
-        if (type.text().equals(OTHER_KEYS) || (type.text().equals(SAME_KEYS) && type.names().isEmpty())) {
+        if (type.text().equals(OTHER_KEYS)
+                || (type.text().equals(SAME_KEYS) && type.names().isEmpty())) {
             try {
                 return settled(asMap(type, ""));
             } catch (TableException mixed) {
@@ -134,7 +141,8 @@ final class ValueTypes {
             return all;
         }
         boolean areAlike = Stream.of(one, other)
-                .allMatch(each -> each.text().equals(SAME_KEYS) && each.names().size() == all.names().size());
+                .allMatch(each -> each.text().equals(SAME_KEYS)
+                        && each.names().size() == all.names().size());
         if (!areAlike && all.names().size() > MOST_UNITED_KEYS) {
             return asMap(all, place);
         }
@@ -166,7 +174,8 @@ final class ValueTypes {
         } else if (one.text().equals(WITH_NANOS.get(other.text()))) {
             return one;
         }
-        throw new TableException(place + " mixes " + settled(one) + " and " + settled(other) + "; use values of one type");
+        throw new TableException(
+                place + " mixes " + settled(one) + " and " + settled(other) + "; use values of one type");
     }
 
     private static boolean isMapOrStruct(SqlType type) {
@@ -176,7 +185,9 @@ final class ValueTypes {
     private static SqlType asMap(SqlType type, String place) {
         return type.kind() == Kind.MAP
                 ? type
-                : map(SqlType.VARCHAR, type.children().stream().reduce(NULL, (one, other) -> merged(one, other, place)));
+                : map(
+                        SqlType.VARCHAR,
+                        type.children().stream().reduce(NULL, (one, other) -> merged(one, other, place)));
     }
 
     private static SqlType united(SqlType one, SqlType other, String place) {

@@ -57,8 +57,9 @@ record DatabaseSql(Connection connection, Dialect dialect) {
     }
 
     long epochSeconds() throws SQLException {
-        return Long.parseLong(texts(isPostgres() ? "SELECT extract(epoch FROM now())::bigint" : "SELECT UNIX_TIMESTAMP()")
-                .get(0));
+        return Long.parseLong(
+                texts(isPostgres() ? "SELECT extract(epoch FROM now())::bigint" : "SELECT UNIX_TIMESTAMP()")
+                        .get(0));
     }
 
     /** Returns the schema in which a table is, or would be created. */
@@ -108,7 +109,10 @@ record DatabaseSql(Connection connection, Dialect dialect) {
 
     /** The transaction of a frozen worker may hold a table, which a later write then drops. */
     void dropUnlessInUse(List<String> tables) throws SQLException {
-        update(isPostgres() ? "SET LOCAL lock_timeout = '" + DROP_SECONDS + "s'" : "SET lock_wait_timeout = " + DROP_SECONDS);
+        update(
+                isPostgres()
+                        ? "SET LOCAL lock_timeout = '" + DROP_SECONDS + "s'"
+                        : "SET lock_wait_timeout = " + DROP_SECONDS);
         try {
             update("DROP TABLE IF EXISTS " + String.join(", ", tables));
         } catch (SQLException e) {

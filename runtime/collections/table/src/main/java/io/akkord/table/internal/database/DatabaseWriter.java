@@ -10,6 +10,9 @@ import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.jdbc.Identifiers;
+import io.akkord.table.internal.job.Commit;
+import io.akkord.table.internal.job.Destination;
+import io.akkord.table.internal.job.Job;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
@@ -21,10 +24,11 @@ import io.akkord.table.value.Names;
 import io.akkord.table.write.WriteOptions;
 import io.akkord.table.write.WriteOptions.Mode;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Builds and runs the graphs of a {@link DatabaseWrite}, on the client. */
-public record DatabaseWriter(TargetTable destination) {
+public record DatabaseWriter(TargetTable destination) implements Destination<DatabaseWrite, Long> {
 
     /** Stages each partition in a task of its own, so that an outage of the database does not repeat the query. */
     public record Committed(DatabaseWrite write, List<Column> columns, String zone) implements Output<Partition, Long> {
@@ -71,12 +75,40 @@ public record DatabaseWriter(TargetTable destination) {
     }
 
     /** Returns the number of rows. */
-    public long write(Runner runner, Supplier<Query> planning) {
-        requireSupport(runner);
-        // The write begins before its inputs are read, so that an overwrite detects every commit that they lack.
-        DatabaseWrite write =
-                runner.step("begin").compute(runner.labels().step("prepare"), DatabaseWrite.beginning(destination));
-        return commit(runner, write, planning.get());
+    public long write(Runner job, Function<Runner, Query> planning) {
+        requireSupport(job);
+        return Job.write(job, this, (attempt, write) -> commit(attempt, write, planning.apply(attempt)));
+    }
+
+    @Override
+    public String label() {
+        return destination.toString();
+    }
+
+    @Override
+    public Task<DatabaseWrite> begin(List<DatabaseWrite> earlier) {
+        return DatabaseWrite.beginning(destination);
+    }
+
+    /** Asking abandons a write that has not committed, so no two attempts can commit. */
+    @Override
+    public Task<Commit<Long>> commitOf(DatabaseWrite write) {
+        return write.settling().map(DatabaseWriter::asCommit);
+    }
+
+    public static Commit<Long> asCommit(Optional<Long> rows) {
+        return new Commit<>(rows, false);
+    }
+
+    /** Later changes of the rows do not count, because they are what a database is for. */
+    @Override
+    public Task<Boolean> isIntact(DatabaseWrite write, Long result) {
+        return Transactions.patiently(Task.call(DatabaseWrite::hasTable, write).impure());
+    }
+
+    @Override
+    public boolean owns(String location) {
+        return false;
     }
 
     private static void requireSupport(Runner runner) {

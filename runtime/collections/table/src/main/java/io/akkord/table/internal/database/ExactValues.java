@@ -91,14 +91,18 @@ final class ExactValues {
     }
 
     private boolean hasModifier() {
-        return kind == Kind.DECIMAL ? column.precision() > 0 : kind == Kind.TIME && column.scale() < 6 && !type.equals("date");
+        return kind == Kind.DECIMAL
+                ? column.precision() > 0
+                : kind == Kind.TIME && column.scale() < 6 && !type.equals("date");
     }
 
     private Object scalar(Object value) throws SQLException {
         return switch (kind) {
             case WHOLE -> withScale(value, 0).toBigIntegerExact().toString();
             case MONEY -> withScale(value, 2);
-            case DECIMAL -> isInfinite(value) ? infinite(value) : column.precision() == 0 ? number(value) : withScale(value, scale());
+            case DECIMAL -> isInfinite(value)
+                    ? infinite(value)
+                    : column.precision() == 0 ? number(value) : withScale(value, scale());
             case FLOAT, DOUBLE -> isInfinite(value) ? infinite(value) : floating(value);
             case BOOLEAN -> truth(value);
             case TIME -> times.of(value);
@@ -117,7 +121,9 @@ final class ExactValues {
 
     private BigDecimal withScale(Object value, int scale) throws SQLException {
         BigDecimal number = number(value);
-        if (number.scale() > scale && number.signum() != 0 && number.stripTrailingZeros().scale() > scale) {
+        if (number.scale() > scale
+                && number.signum() != 0
+                && number.stripTrailingZeros().scale() > scale) {
             throw column.rounded(value);
         }
         return number.scale() > scale ? number.setScale(scale) : number;

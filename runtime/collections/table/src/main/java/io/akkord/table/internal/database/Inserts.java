@@ -83,8 +83,9 @@ final class Inserts {
             for (int i = 0; i < values.size(); i++) {
                 Object value = values.get(i);
                 if (value == null && keys.contains(columns.get(i).name())) {
-                    throw new TableException("the merge key " + Sql.name(columns.get(i).name())
-                            + " is NULL in a new row; filter such rows out, or fill in their keys");
+                    throw new TableException(
+                            "the merge key " + Sql.name(columns.get(i).name())
+                                    + " is NULL in a new row; filter such rows out, or fill in their keys");
                 }
                 pending.add(conversions.get(i).of(value));
                 pendingBytes += bytesOf(value);

@@ -78,8 +78,8 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             // MariaDB joins two tables without indexes in quadratic time.
             parts.add("INDEX (" + indexedKeys(sql, existing.orElse(List.of())) + ")");
         }
-        String create =
-                "CREATE TABLE IF NOT EXISTS " + table() + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
+        String create = "CREATE TABLE IF NOT EXISTS " + table()
+                + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
         return sql.update(
                 existing.isEmpty()
                         ? create

@@ -24,9 +24,8 @@ final class Transactions implements AutoCloseable {
 
     private static final Duration USUAL_LIMIT = Duration.ofMinutes(5);
     private static final String RESOURCE = "the database";
-    private static final RetryPolicy UNTIL_IT_ANSWERS = new RetryPolicy(
-                    Integer.MAX_VALUE, Duration.ofMillis(200), 2, Duration.ofSeconds(30))
-            .on(IOException.class);
+    private static final RetryPolicy UNTIL_IT_ANSWERS =
+            new RetryPolicy(Integer.MAX_VALUE, Duration.ofMillis(200), 2, Duration.ofSeconds(30)).on(IOException.class);
 
     /** Is done in a transaction. */
     interface Work<T> {

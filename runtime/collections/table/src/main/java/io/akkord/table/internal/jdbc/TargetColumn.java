@@ -137,8 +137,7 @@ public record TargetColumn(
             throw rounded(value);
         } else if (value instanceof OffsetDateTime time && !isPostgres && takesLocalTimes()) {
             return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
-        } else if (value instanceof LocalDateTime time
-                && (isPostgres ? takesLocalTimes() : hasZone(type, typeName))) {
+        } else if (value instanceof LocalDateTime time && (isPostgres ? takesLocalTimes() : hasZone(type, typeName))) {
             // PostgreSQL's driver would move a time that the zone of this JVM skips. The session is in UTC.
             return time.atOffset(ZoneOffset.UTC);
         } else if (value instanceof UUID id) {

@@ -8,8 +8,6 @@ import io.akkord.table.query.Query;
 import io.akkord.table.query.Runner;
 import io.akkord.table.query.SourceUse;
 import io.akkord.table.source.TableSource;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import io.akkord.table.value.JavaTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +19,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +116,9 @@ final class Inputs {
     private static void collect(@Nullable Object value, List<Object> values) {
         if (value instanceof Record record && !(value instanceof StoredFile)) {
             if (record.getClass().getRecordComponents().length > 0) {
-JavaTypes.components(record.getClass()).forEach(each -> collect(JavaTypes.valueOf(each, record), values)); }
+                JavaTypes.components(record.getClass())
+                        .forEach(each -> collect(JavaTypes.valueOf(each, record), values));
+            }
         } else if (value instanceof Collection<?> elements) {
             elements.forEach(element -> collect(element, values));
         } else if (value instanceof Map<?, ?> map) {

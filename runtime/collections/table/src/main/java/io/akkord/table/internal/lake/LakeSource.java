@@ -8,7 +8,6 @@ import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Value;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.GivenOptions;
-import io.akkord.table.source.TableSource;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;

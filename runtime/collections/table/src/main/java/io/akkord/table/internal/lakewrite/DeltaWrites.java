@@ -6,20 +6,15 @@ import io.akkord.table.query.Runner;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.write.WriteOptions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.function.BiFunction;
 
 /** Changes Delta Lake tables. Each method runs graphs and waits for them. */
 public interface DeltaWrites {
     /** How the message ends if a write without a mode finds its table. */
     String EXISTS = " exists; choose whether to append to it, overwrite it or merge into it";
 
-    /** Arranges rows so that a write which is partitioned by some of their columns makes few files. */
-    interface Layout extends BiFunction<Relation, List<String>, Relation> {}
-
-    DeltaCommit write(Runner runner, String url, Relation rows, WriteOptions options, Layout layout);
+    DeltaCommit write(Runner runner, String url, Relation rows, WriteOptions options);
 
     DeltaCommit delete(Runner runner, String url, WriteOptions.Condition condition);
 

@@ -35,7 +35,9 @@ public final class DatabaseTexts {
     }
 
     public static boolean isFetchedAsText(Column column) {
-        return column.type().equals(PADDED) || column.type().equals("UUID") || column.type().startsWith("ENUM(");
+        return column.type().equals(PADDED)
+                || column.type().equals("UUID")
+                || column.type().startsWith("ENUM(");
     }
 
     /** Returns the query that turns the fetched rows into these columns. */
@@ -101,7 +103,8 @@ public final class DatabaseTexts {
         }
         JsonNode operands = node.has("children") ? node.path("children") : node;
         Optional<JsonNode> column = Trees.elements(operands)
-                .filter(operand -> padded.contains(Syntax.columnName(operand)) || enums.contains(Syntax.columnName(operand)))
+                .filter(operand ->
+                        padded.contains(Syntax.columnName(operand)) || enums.contains(Syntax.columnName(operand)))
                 .findFirst();
         boolean orders = type.matches("COMPARE_(LESS|GREATER|BETWEEN).*");
         return column.map(found -> Trees.mapChildren(node, operand -> follow(operand, found, orders)))

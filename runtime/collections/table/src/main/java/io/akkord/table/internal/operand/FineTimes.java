@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
  */
 final class FineTimes {
     private static final Pattern TEXT = Pattern.compile("(.*\\.\\d{6})(\\d{1,3})(\\+00)?");
-    private static final Pattern OF_MICROSECONDS = Pattern.compile("[-+]|age|date_?(add|diff|part|sub|trunc)|time_bucket"
-            + "|timezone|(iso)?year(week)?|quarter|month(name)?|week(day|ofyear)?|isodow|day(name|of\\w+)?|last_day"
-            + "|hour|minute|(milli|micro)?second|epoch(_[mu]s)?|generate_series|range");
+    private static final Pattern OF_MICROSECONDS =
+            Pattern.compile("[-+]|age|date_?(add|diff|part|sub|trunc)|time_bucket"
+                    + "|timezone|(iso)?year(week)?|quarter|month(name)?|week(day|ofyear)?|isodow|day(name|of\\w+)?|last_day"
+                    + "|hour|minute|(milli|micro)?second|epoch(_[mu]s)?|generate_series|range");
     private static final Pattern CHOOSING = Pattern.compile("greatest|least|ifnull");
 
     /** The column is {@code a}, and {@code b} and {@code c} are the floors of the time and of the nanosecond before it. */
@@ -64,8 +65,8 @@ final class FineTimes {
             return compare(type, node.path("left"), node.path("right"));
         } else if (type.equals("COMPARE_BETWEEN")
                 && hasTime(List.of(node.path("input"), node.path("lower"), node.path("upper")))) {
-            return rewrite(syntax.build(
-                    "a >= b AND a <= c", node.path("input"), node.path("lower"), node.path("upper")));
+            return rewrite(
+                    syntax.build("a >= b AND a <= c", node.path("input"), node.path("lower"), node.path("upper")));
         } else if (type.matches("COMPARE_(NOT_)?IN") && hasTime(children)) {
             JsonNode any = anyEquals(children.get(0), children.subList(1, children.size()));
             return rewrite(type.equals("COMPARE_IN") ? any : syntax.build("NOT a", any));
@@ -88,8 +89,7 @@ final class FineTimes {
     private JsonNode compare(String type, JsonNode left, JsonNode right) {
         Optional<Time> time = time(right);
         if (time.isEmpty()) {
-            String mirrored =
-                    type.contains("LESS") ? type.replace("LESS", "GREATER") : type.replace("GREATER", "LESS");
+            String mirrored = type.contains("LESS") ? type.replace("LESS", "GREATER") : type.replace("GREATER", "LESS");
             return compare(mirrored, right, left);
         }
         JsonNode column = rewrite(left);
@@ -187,6 +187,8 @@ final class FineTimes {
     private boolean isInterval(JsonNode tree) {
         return Trees.function(tree).matches("to_\\w+s|\\*")
                 || tree.at("/type_expr/type_name").asText().equalsIgnoreCase("INTERVAL")
-                || syntax.parameter(tree).filter(value -> value.type().equals("INTERVAL")).isPresent();
+                || syntax.parameter(tree)
+                        .filter(value -> value.type().equals("INTERVAL"))
+                        .isPresent();
     }
 }

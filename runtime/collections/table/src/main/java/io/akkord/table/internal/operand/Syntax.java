@@ -30,7 +30,10 @@ record Syntax(Dialect dialect, Map<String, Parameter> parameters) {
 
     Optional<Parameter> parameter(JsonNode tree) {
         return Trees.function(tree).equals("getvariable")
-                ? Trees.arguments(tree).stream().findFirst().flatMap(Trees::constant).map(parameters::get)
+                ? Trees.arguments(tree).stream()
+                        .findFirst()
+                        .flatMap(Trees::constant)
+                        .map(parameters::get)
                 : Optional.empty();
     }
 

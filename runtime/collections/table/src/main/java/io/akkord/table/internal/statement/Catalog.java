@@ -83,7 +83,8 @@ final class Catalog implements AutoCloseable {
 
     void createView(String name, String sql, List<@Nullable Object> values) {
         View view = view(sql, values);
-        if (TableMentions.in(sql).stream().anyMatch(table -> InformationSchema.tableNamed(table).isPresent())) {
+        if (TableMentions.in(sql).stream()
+                .anyMatch(table -> InformationSchema.tableNamed(table).isPresent())) {
             throw new TableException("a view cannot read information_schema; query it directly, or use create table");
         }
         if (checksDefinitions) {
@@ -178,7 +179,8 @@ final class Catalog implements AutoCloseable {
         inputs.putAll(mentionedIn(query.sql, stored));
         for (String name : TableMentions.in(query.sql)) {
             InformationSchema.tableNamed(name)
-                    .ifPresent(table -> inputs.put(name, withoutMacros.sql(informationSchema().query(table))));
+                    .ifPresent(table -> inputs.put(
+                            name, withoutMacros.sql(informationSchema().query(table))));
         }
         query.views.forEach((name, view) -> inputs.put(name, resolve(view)));
         macrosCalledBy(query.sql).forEach(this::resolveMacro);

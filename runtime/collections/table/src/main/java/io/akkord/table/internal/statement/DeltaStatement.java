@@ -1,6 +1,5 @@
 package io.akkord.table.internal.statement;
 
-import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
@@ -8,6 +7,7 @@ import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.format.DeltaCommit;
+import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.value.Names;
@@ -75,7 +75,8 @@ final class DeltaStatement {
             DeltaTable table = DeltaTable.forPath(tables, url());
             expectEnd();
             return table.compact()
-                    .map(commit -> "joined " + count(commit.filesRemoved(), "file") + " into " + commit.filesAdded() + inVersion(commit))
+                    .map(commit -> "joined " + count(commit.filesRemoved(), "file") + " into " + commit.filesAdded()
+                            + inVersion(commit))
                     .orElse("no files of " + url + " need to be joined");
         }
         return vacuum();
@@ -103,7 +104,10 @@ final class DeltaStatement {
     private String insert() {
         boolean evolves = takes("with", "schema", "evolution");
         boolean overwrites = takes("overwrite");
-        var unused = takes("into") | takes("table");
+        if (!overwrites) {
+            expect("into");
+        }
+        var unused = takes("table");
         List<String> columns = tables.delta(url()).columns();
         boolean isByName = takes("by", "name");
         if (!isByName && tokens.is(at, "(") && !beginsQuery(at + 1) && !tokens.is(at + 1, "(")) {
@@ -121,13 +125,16 @@ final class DeltaStatement {
     private Table byPosition(String sql, List<String> columns) {
         int given = query.apply(sql).columns().size();
         if (given != columns.size()) {
-            throw new TableException("the query has " + count(given, "column") + " for " + columns + "; match them with BY NAME after the table");
+            throw new TableException("the query has " + count(given, "column") + " for " + columns
+                    + "; match them with BY NAME after the table");
         }
         return query.apply("FROM (" + sql + "\n) AS " + Sql.name("#") + "(" + Sql.list(columns, Sql::name) + ")");
     }
 
     private boolean beginsQuery(int index) {
-        return tokens.is(index, "select", "from", "with", "values") && !tokens.is(index - 1, "distinct", ".") && !tokens.is(index + 1, "time");
+        return tokens.is(index, "select", "from", "with", "values")
+                && !tokens.is(index - 1, "distinct", ".")
+                && !tokens.is(index + 1, "time");
     }
 
     private String condition() {
@@ -160,7 +167,9 @@ final class DeltaStatement {
             expect("*");
         }
         expectEnd();
-        TableWriter writer = query.apply("FROM " + source).write().merge(keys.get(0), keys.subList(1, keys.size()).toArray(String[]::new));
+        TableWriter writer = query.apply("FROM " + source)
+                .write()
+                .merge(keys.get(0), keys.subList(1, keys.size()).toArray(String[]::new));
         return report((evolves ? writer.mergeSchema() : writer).delta(url));
     }
 
@@ -173,7 +182,8 @@ final class DeltaStatement {
                     && tokens.is(at + 3, "=")
                     && tokens.is(at + 5, ".")
                     && tokens.name(at + 2).equalsIgnoreCase(tokens.name(at + 6))
-                    && tokens.name(at).equalsIgnoreCase(target) != tokens.name(at + 4).equalsIgnoreCase(target);
+                    && tokens.name(at).equalsIgnoreCase(target)
+                            != tokens.name(at + 4).equalsIgnoreCase(target);
             if (!isEquality) {
                 throw unexpected("a comparison such as t.id = s.id, of columns with the same name");
             }
@@ -206,12 +216,15 @@ final class DeltaStatement {
     /** A condition takes only the values that it uses, so they are numbered anew. */
     private <T> T withValues(String condition, BiFunction<String, @Nullable Object[], T> use) {
         List<Integer> used = SqlScript.placeholders(condition);
-        return use.apply(SqlScript.replace(condition, number -> "{" + used.indexOf(number) + "}"), used.stream().map(values::get).toArray());
+        return use.apply(
+                SqlScript.replace(condition, number -> "{" + used.indexOf(number) + "}"),
+                used.stream().map(values::get).toArray());
     }
 
     private String report(DeltaCommit commit) {
         String removed = commit.rowsRemoved() < 0 ? "all older rows" : count(commit.rowsRemoved(), "row");
-        return "wrote " + count(commit.rowsWritten(), "row") + (commit.rowsRemoved() == 0 ? "" : " and removed " + removed) + inVersion(commit);
+        return "wrote " + count(commit.rowsWritten(), "row")
+                + (commit.rowsRemoved() == 0 ? "" : " and removed " + removed) + inVersion(commit);
     }
 
     private String inVersion(DeltaCommit commit) {
@@ -275,7 +288,8 @@ final class DeltaStatement {
 
     private TableException unexpected(String wanted) {
         String found = at < tokens.size() ? "has \"" + tokens.text(at, Math.min(tokens.size(), at + 7)) + "\"" : "ends";
-        return new TableException("the statement " + found + " where Akkord expects " + wanted + ". These statements change a Delta Lake table:\n"
+        return new TableException("the statement " + found + " where Akkord expects " + wanted
+                + ". These statements change a Delta Lake table:\n"
                 + FORMS.indent(2).stripTrailing());
     }
 }

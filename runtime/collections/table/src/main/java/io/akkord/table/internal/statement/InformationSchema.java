@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param views holds the query of each view
  * @param columns gives the columns of a table or a view, and none for a view that is broken
  */
-public record InformationSchema(List<String> tables, Map<String, String> views, Function<String, List<Column>> columns) {
+public record InformationSchema(
+        List<String> tables, Map<String, String> views, Function<String, List<Column>> columns) {
     /** The only catalog, with the name that {@code current_database()} returns. */
     public static final String CATALOG = "memory";
 
@@ -33,7 +34,8 @@ public record InformationSchema(List<String> tables, Map<String, String> views, 
 
     private static final ResourceBundle LAYOUTS =
             ResourceBundle.getBundle("io.akkord.table.internal.statement.information_schema", Locale.ROOT);
-    private static final Pattern NAME = Pattern.compile("(?i)(?:(?:(?:system|memory)\\.)?information_schema\\.|(?=duckdb_))(\\w+)");
+    private static final Pattern NAME =
+            Pattern.compile("(?i)(?:(?:(?:system|memory)\\.)?information_schema\\.|(?=duckdb_))(\\w+)");
     private static final Pattern DECIMAL = Pattern.compile("DECIMAL\\((\\d+),(\\d+)\\)");
     private static final Map<String, Integer> BITS = Map.of(
             "TINYINT", 8, "SMALLINT", 16, "INTEGER", 32, "BIGINT", 64, "HUGEINT", 128, "FLOAT", 24, "DOUBLE", 53);
@@ -119,17 +121,22 @@ public record InformationSchema(List<String> tables, Map<String, String> views, 
         String query = views.get(table);
         if (query != null) {
             String definition = "CREATE VIEW " + Sql.name(table) + " AS " + query.strip() + ";";
-            row.putAll(Map.of("view_name", table, "table_type", "VIEW", "view_definition", definition, "sql", definition));
+            row.putAll(
+                    Map.of("view_name", table, "table_type", "VIEW", "view_definition", definition, "sql", definition));
         }
         return row;
     }
 
     private static Map<String, Object> describe(Column column, int position) {
         Map<String, Object> row = new HashMap<>(Map.of(
-                "column_name", column.name(),
-                "ordinal_position", position,
-                "column_index", position,
-                "data_type", column.type()));
+                "column_name",
+                column.name(),
+                "ordinal_position",
+                position,
+                "column_index",
+                position,
+                "data_type",
+                column.type()));
         Matcher decimal = DECIMAL.matcher(column.type());
         Integer bits = BITS.get(column.type());
         if (decimal.matches()) {

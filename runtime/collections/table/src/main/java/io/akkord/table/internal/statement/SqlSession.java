@@ -38,7 +38,8 @@ public final class SqlSession implements AutoCloseable {
             merge into 'URL' t using ...;        Updates or inserts rows by their keys.
             delete from 'URL' where CONDITION;   Deletes rows. See also optimize 'URL'; and vacuum 'URL';""";
 
-    private static final String NAME = "(?:\"?memory\"?\\.)?(?:\"?main\"?\\.)?([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
+    private static final String NAME =
+            "(?:\"?memory\"?\\.)?(?:\"?main\"?\\.)?([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
 
     private static final Pattern CREATE = statement("create\\s+(or\\s+replace\\s+)?(?:temp(?:orary)?\\s+)?"
@@ -117,7 +118,8 @@ public final class SqlSession implements AutoCloseable {
     public StatementResult execute(String statement, List<@Nullable Object> values) {
         Matcher parts = CREATE.matcher(SqlTokens.withoutComments(statement));
         if (DeltaStatement.isOne(statement)) {
-            return new StatementResult.ToCommit(() -> new DeltaStatement(statement, values, tables.withTimeZone(zone), sql -> query(sql, values)).run());
+            return new StatementResult.ToCommit(() ->
+                    new DeltaStatement(statement, values, tables.withTimeZone(zone), sql -> query(sql, values)).run());
         } else if (parts.matches()) {
             create(parts, values);
         } else if (parts.usePattern(DROP).matches()) {

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.statement;
 
-import java.util.function.Supplier;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
+import java.util.function.Supplier;
 
 /** What a statement leaves for its caller to show or do. */
 public sealed interface StatementResult {

@@ -9,7 +9,17 @@ import java.util.TreeSet;
 /** Finds the names that a query may use as tables, so that a column does not make it depend on a view of the same name. */
 final class TableMentions {
     private static final String[] BEFORE_TABLES = {
-        "from", "join", "table", "lateral", "describe", "desc", "summarize", "show", "pivot", "unpivot", "pivot_wider",
+        "from",
+        "join",
+        "table",
+        "lateral",
+        "describe",
+        "desc",
+        "summarize",
+        "show",
+        "pivot",
+        "unpivot",
+        "pivot_wider",
         "pivot_longer"
     };
     private static final String[] AFTER_TABLES = {

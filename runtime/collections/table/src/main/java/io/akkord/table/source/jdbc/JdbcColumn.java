@@ -52,7 +52,8 @@ record JdbcColumn(int index, Column column, Optional<CellType> cell, String exac
         for (String name : ColumnNames.unique(labels)) {
             int index = columns.size() + 1;
             String type = type(result, index);
-            boolean isOpen = (result.getColumnType(index) == Types.NUMERIC || result.getColumnType(index) == Types.DECIMAL)
+            boolean isOpen = (result.getColumnType(index) == Types.NUMERIC
+                            || result.getColumnType(index) == Types.DECIMAL)
                     && !type.equals("DECIMAL(" + result.getPrecision(index) + "," + result.getScale(index) + ")");
             columns.add(new JdbcColumn(
                     index,

@@ -33,9 +33,11 @@ public record Split(String column, int partitions) {
         String name = quote + by.name().replace(quote, quote + quote) + quote;
         String from = " FROM (" + query + "\n) q";
         // Infinite times belong to the outer ranges.
-        String finite = isTime(by) && Dialect.of(connection) == Dialect.POSTGRESQL ? " WHERE isfinite(" + name + ")" : "";
+        String finite =
+                isTime(by) && Dialect.of(connection) == Dialect.POSTGRESQL ? " WHERE isfinite(" + name + ")" : "";
         try (Statement statement = connection.createStatement();
-                ResultSet ends = statement.executeQuery("SELECT min(" + name + "), max(" + name + ")" + from + finite)) {
+                ResultSet ends =
+                        statement.executeQuery("SELECT min(" + name + "), max(" + name + ")" + from + finite)) {
             ends.next();
             BigDecimal min = position(ends, 1, by);
             BigDecimal span = position(ends, 2, by).subtract(min);

@@ -115,7 +115,8 @@ final class FileFinder {
 
     /** A known table with a qualified name gets its last part as an alias, so its columns lose the other parts. */
     private void visitColumn(JsonNode column, List<String> known) {
-        List<String> parts = elements(column.path("column_names")).map(JsonNode::asText).toList();
+        List<String> parts =
+                elements(column.path("column_names")).map(JsonNode::asText).toList();
         for (int length = parts.size() - 1; length > 1; length--) {
             List<String> table = parts.subList(0, length);
             if (location(column) > 0 && known.stream().anyMatch(String.join(".", table)::equalsIgnoreCase)) {

@@ -80,6 +80,11 @@ public final class SqlTokens {
         return IntStream.range(0, size()).anyMatch(at -> is(at + 1, "(") && name(at).equalsIgnoreCase(function));
     }
 
+    /** False only if the text cannot refer to a table or a column of this name. */
+    public boolean mayRead(String name) {
+        return name.contains(".") || IntStream.range(0, size()).anyMatch(at -> name(at).equalsIgnoreCase(name));
+    }
+
     /** Returns a text with blanks in the place of its comments. */
     public static String withoutComments(String text) {
         char[] code = masked(text).toCharArray();
