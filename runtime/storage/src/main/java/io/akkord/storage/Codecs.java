@@ -1,5 +1,7 @@
 package io.akkord.storage;
 
+import io.akkord.storage.internal.zstd.ZstdFrames;
+import io.akkord.storage.internal.zstd.NativeZstd;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

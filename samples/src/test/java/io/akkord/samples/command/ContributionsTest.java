@@ -35,6 +35,7 @@ class ContributionsTest {
                         "nested",
                         "limit",
                         "clicks",
+                        "daily",
                         "nexmark",
                         "drill",
                         "failover",

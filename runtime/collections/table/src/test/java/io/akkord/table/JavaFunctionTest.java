@@ -51,7 +51,7 @@ class JavaFunctionTest extends WithTables {
                 .containsExactly(
                         "1500-01-01 1900-03-29T02:30:00.000000001 1969-01-01T00:00:00.500Z {id=5, name=0.12345678901234567890123\uD83D\uDE00}");
         assertRefused(() -> orders.select(times(2).apply(col("price"))).rows(), "DOUBLE", "BIGINT");
-        assertRefused(() -> tables.function(Person.class, String.class, Person::name), "cannot accept a Person");
+        assertRefused(() -> tables.function(Thread.class, String.class, Thread::getName), "cannot accept a Thread");
     }
 
     @Test

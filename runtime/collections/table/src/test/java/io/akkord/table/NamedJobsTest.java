@@ -244,6 +244,8 @@ class NamedJobsTest extends WithTables {
         List<StoredFile> files = write.get();
         long count = input().where("amount > 0").named("count").count();
         assertRefused(() -> jobs.csv(at("late.csv")).named("late").count(), "no such file");
+        // An inline session keeps a graph for as long as one of its handles is reachable.
+        System.gc();
         for (int graph = 0; graph < 250; graph++) {
             session.compute(Task.literal(graph));
         }

@@ -1,5 +1,7 @@
 package io.akkord.samples.storage;
 
+import java.time.Duration;
+import io.akkord.table.DeltaTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,6 +125,11 @@ class SameAnswerTest {
                 .isEqualTo(EXPECTED);
         assertThat(totals(tables.json(root + "/json")).toList(Total.class)).isEqualTo(EXPECTED);
         totals(tables.csv(root + "/csv")).write().overwrite().json(root + "/csv");
+
+        sales.where("city > 0").write().partitionBy("city").delta(root + "/delta");
+        sales.where("city < 2").write().merge("note").delta(root + "/delta");
+        assertThat(DeltaTable.forPath(tables, root + "/delta").forceVacuum(Duration.ZERO)).isEqualTo(1);
+        assertThat(totals(tables.delta(root + "/delta")).toList(Total.class)).isEqualTo(EXPECTED);
 
         Bags bags = Bags.in(akkord);
         bags.jsonLines(root + "/csv", Total.class).write(Output.jsonLines(root + "/bag"));

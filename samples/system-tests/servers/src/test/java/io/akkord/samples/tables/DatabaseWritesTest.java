@@ -1,5 +1,6 @@
 package io.akkord.samples.tables;
 
+import java.util.ArrayList;
 import static io.akkord.samples.clicks.TestDatabase.MARIADB;
 import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,6 +148,25 @@ class DatabaseWritesTest {
 
         assertThat(MARIADB.query("SELECT floor(unix_timestamp(t)) FROM instants"))
                 .containsExactly("1700000000", "1700000000");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNamedAppendIsPlannedAnewAfterAFailureAndIsNotRepeatedAfterASuccess(TestDatabase database) throws Exception {
+        database.execute("CREATE TABLE nightly (id int PRIMARY KEY); INSERT INTO nightly VALUES (1)");
+        List<String> warnings = new ArrayList<>();
+        TableWriter job = tables.onGuess(warnings::add).sql("from range(3) t(id)").named("nightly-" + database).write().append();
+
+        assertThatThrownBy(() -> write(job, database, "nightly")).hasMessageMatching("(?i).*duplicate.*");
+        database.execute("DELETE FROM nightly");
+        assertThat(write(job, database, "nightly")).isEqualTo(3);
+        assertThat(write(job, database, "nightly")).isEqualTo(3);
+        assertThat(database.query("SELECT id FROM nightly ORDER BY id")).containsExactly("0", "1", "2");
+        assertThat(warnings).isEmpty();
+
+        database.execute("DROP TABLE nightly");
+        assertThat(write(job, database, "nightly")).isEqualTo(3);
+        assertThat(warnings).singleElement().asString().contains("nightly", "was changed or deleted");
     }
 
     @ParameterizedTest

@@ -1,5 +1,10 @@
 package io.akkord.table.internal.delta;
 
+import io.akkord.table.internal.scan.Value;
+import java.util.stream.Collectors;
+import io.akkord.table.value.Names;
+import io.delta.kernel.types.TimestampType;
+import io.delta.kernel.types.StructField;
 import io.akkord.table.write.WriteOptions.Condition;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +50,35 @@ public record Change(
 
     boolean changesData() {
         return operation != Operation.OPTIMIZE;
+    }
+
+    /**
+     * Returns the new files, of which the copies spell their partitions as the originals do. Spark reads an instant without an offset
+     * in its own time zone, so adding one would shift the rows for it.
+     */
+    List<LoggedFile> newFilesFor(List<LoggedFile> originals) {
+        List<LoggedFile> copies = removal.copies;
+        for (StructField field : table.schema().fields()) {
+            if (field.getDataType() instanceof TimestampType && Names.indexOf(field.getName(), table.partitionColumns()) >= 0) {
+                String key = table.mapping().physicalName(field);
+                Map<String, List<String>> spellings = originals.stream()
+                        .map(file -> file.partitionValues().getOrDefault(key, ""))
+                        .distinct()
+                        .collect(Collectors.groupingBy(Change::instantOf));
+                copies = copies.stream().map(copy -> respelled(copy, key, spellings)).toList();
+            }
+        }
+        return DataFileSink.joined(List.of(added, copies));
+    }
+
+    /** Where the originals of an instant differ, a writer has already taken the text without an offset for UTC. */
+    private static LoggedFile respelled(LoggedFile copy, String key, Map<String, List<String>> spellings) {
+        List<String> texts = spellings.getOrDefault(instantOf(copy.partitionValues().getOrDefault(key, "")), List.of());
+        return texts.isEmpty() || texts.stream().anyMatch(text -> text.endsWith("Z")) ? copy : copy.withPartitionValue(key, texts.get(0));
+    }
+
+    private static String instantOf(String text) {
+        return Value.parse("TIMESTAMP WITH TIME ZONE", text).map(time -> time.asInstant().toString()).orElse(text);
     }
 
     List<LoggedFile> newFiles() {

@@ -167,13 +167,13 @@ public final class Committer {
                 binding.bind(workspace);
             }
             SqlTokens tokens = new SqlTokens(searched.sql());
-            boolean mayReadAny = tokens.mayCall("columns") || tokens.mayRead(DeltaWriter.TARGET);
+            boolean mayReadAny = tokens.mayCall("columns") || searched.sql().contains("#");
             String rows = FileScan.ofTable(write, change.table())
                     .of(files)
                     .open(workspace, column -> mayReadAny || tokens.mayRead(column));
             if (!workspace
                     .query(
-                            "SELECT 1 FROM (" + rows + ") " + DeltaWriter.TARGET + " WHERE (" + searched.sql()
+                            "SELECT 1 FROM (" + rows + ") WHERE (" + searched.sql()
                                     + "\n) LIMIT 1",
                             row -> true)
                     .isEmpty()) {
@@ -221,7 +221,7 @@ public final class Committer {
         }
         removed.forEach(
                 file -> actions.add(file.removal(log, info.path("timestamp").asLong(), change.changesData())));
-        change.newFiles().forEach(file -> actions.add(file.addition(change.changesData())));
+        change.newFilesFor(removed).forEach(file -> actions.add(file.addition(change.changesData())));
         return actions;
     }
 }

@@ -29,6 +29,11 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
     }
 
     @Override
+    public Class<DeltaWrite> writeType() {
+ return DeltaWrite.class;
+}
+
+    @Override
     public Task<DeltaWrite> begin(List<DeltaWrite> earlier) {
         return Task.call(DeltaWrite::begin, location, earlier.stream().findFirst(), mayCreate)
                 .impure();
@@ -62,6 +67,13 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
                         || LoggedCommit.read(version, log.commitFile(version), log)
                                 .resultOf(write.id())
                                 .isPresent());
+    }
+
+    /** Returns whether a vacuum since the start of a write may have deleted files that it reads, and it has not committed. */
+    public static boolean wasVacuumed(DeltaWrite write) throws IOException {
+        List<LoggedCommit> commits = LoggedCommit.after(write.version(), write.openLog());
+        return commits.stream().anyMatch(commit -> commit.vacuumsWritesOf(write.time()))
+                && commits.stream().allMatch(commit -> commit.resultOf(write.id()).isEmpty());
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.akkord.table.internal.delta;
 
+import java.nio.file.FileSystemException;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import io.akkord.table.internal.lakewrite.FixedClock;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
@@ -34,8 +38,8 @@ import java.util.stream.Stream;
 
 /** Runs the graphs that change a Delta table: it writes the new rows, then copies the files that lose rows, and then commits. */
 public final class DeltaWriter implements DeltaWrites {
-    /** What the queries of a write call its table. */
-    static final String TARGET = "target";
+    /** What the queries of a write call its table. A user's condition must not reach it by the name of a view. */
+    static final String TARGET = "target#";
 
     /** Stands for the result of a compaction that finds nothing to do. */
     private static final DeltaCommit NO_COMMIT = new DeltaCommit(-1, 0, 0, 0, 0);
@@ -45,7 +49,8 @@ public final class DeltaWriter implements DeltaWrites {
         if (options.escapesFormulas()) {
             throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for Delta Lake");
         }
-        return Job.write(job, destination(job, url, true), (runner, write) -> {
+        return change(job, url, true, (runner, write) -> {
+Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(write.time()).applyTo(options.condition()) : options.condition();
             DeltaWrite.Base base = base(
                     runner,
                     write,
@@ -59,7 +64,7 @@ public final class DeltaWriter implements DeltaWrites {
             Relation bound = new Relation.Select(
                     "FROM input",
                     Map.of("input", rows.forPartitionedWrite(schema.partitionColumns())),
-                    options.condition().bindings(),
+                    condition.bindings(),
                     ColumnUse.ANY);
             Query query = runner.planReading(bound, true);
             TableDefinition table = schema.definitionFor(query.columns());
@@ -76,7 +81,7 @@ public final class DeltaWriter implements DeltaWrites {
                         case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
                         case REPLACE_WHERE -> base.table().isEmpty()
                                 ? Removal.NONE
-                                : removal.where(options.condition());
+                                : removal.where(condition);
                         case MERGE -> removal.matching(options.keys(), added);
                     };
             Operation operation = options.mode() == Mode.MERGE ? Operation.MERGE : Operation.WRITE;
@@ -166,11 +171,11 @@ public final class DeltaWriter implements DeltaWrites {
 
     @Override
     public DeltaCommit delete(Runner job, String url, Condition condition) {
-        return Job.write(job, destination(job, url, false), (runner, write) -> {
+        return change(job, url, false, (runner, write) -> {
             DeltaWrite.Base base = base(runner, write, List.of());
             TableDefinition table = rewritable(write, base);
             new WriterFeatures(write.location(), table).requireRemoval(true);
-            Removal removal = new RowRemoval(runner, write, table).where(condition);
+            Removal removal = new RowRemoval(runner, write, table).where(new FixedClock(write.time()).applyTo(condition));
             return commit(
                     runner,
                     new Change(
@@ -186,7 +191,7 @@ public final class DeltaWriter implements DeltaWrites {
 
     @Override
     public Optional<DeltaCommit> compact(Runner job, String url, long fileBytes) {
-        DeltaCommit result = Job.write(job, destination(job, url, false), (runner, write) -> {
+        DeltaCommit result = change(job, url, false, (runner, write) -> {
             DeltaWrite.Base base = base(runner, write, List.of());
             DataFileSink sink = new DataFileSink(write, rewritable(write, base), List.of());
             List<List<LoggedFile>> groups =
@@ -227,6 +232,25 @@ public final class DeltaWriter implements DeltaWrites {
         Task<DeltaWrite> write = destination(runner, url, false).begin(List.of());
         return runner.compute(
                 Task.combine(Vacuum::run, write, retention, isForced).effect().withRetry(DeltaDestination.PATIENTLY));
+    }
+
+    /** A forced vacuum can delete the files that a write is reading, which is a conflict and no fault of the write. */
+    private static DeltaCommit change(Runner job, String url, boolean mayCreate, BiFunction<Runner, DeltaWrite, DeltaCommit> body) {
+        return Job.write(job, destination(job, url, mayCreate), (runner, write) -> {
+            try {
+                return body.apply(runner, write);
+            } catch (TableException failure) {
+                if (lacksFile(failure) && runner.unnamed().compute(runner.labels().step("check"), Task.call(DeltaDestination::wasVacuumed, write).impure())) {
+                    throw new TableException(Committer.conflictIn(write.location()) + "a vacuum has deleted files that this write needs. Nothing was committed, so run the write again", failure);
+                }
+                throw failure;
+            }
+        });
+    }
+
+    private static boolean lacksFile(TableException failure) {
+        return String.valueOf(failure.getMessage()).contains("removed by a vacuum")
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(FileSystemException.class::isInstance);
     }
 
     private static DeltaDestination destination(Runner runner, String url, boolean mayCreate) {

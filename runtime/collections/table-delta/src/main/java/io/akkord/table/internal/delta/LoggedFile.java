@@ -59,6 +59,12 @@ public record LoggedFile(
         return stored < 0 ? -1 : stored - deletions.map(Deletions::cardinality).orElse(0L);
     }
 
+    LoggedFile withPartitionValue(String key, String text) {
+        Map<String, String> values = new TreeMap<>(partitionValues);
+        values.put(key, text);
+        return new LoggedFile(path, values, bytes, modified, statistics, deletions);
+    }
+
     LoggedFile withoutStatistics() {
         return new LoggedFile(path, partitionValues, bytes, modified, Optional.empty(), deletions);
     }

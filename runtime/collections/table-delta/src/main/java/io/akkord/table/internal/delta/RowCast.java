@@ -164,13 +164,23 @@ final class RowCast {
             return String.valueOf(isInteger(from));
         } else if (isText(from)) {
             return cast + " IS NOT NULL AND regexp_full_match(trim(" + value + "::VARCHAR), " + Sql.text(spelling(to))
-                    + ")";
+                    + ")" + keepsDigits(value, to);
         } else if (SqlType.scalar(from).isNumber() && SqlType.scalar(to).isNumber()) {
             // The double 0.1 is not exactly a float, but it is what the nearest float prints.
             return returns
                     + (to.equals("FLOAT") ? " OR TRY_CAST(" + cast + "::VARCHAR AS " + from + ") = " + value : "");
         }
         return "false";
+    }
+
+    /** A text with a fraction stands for the nearest double, but a whole number must stay exact. */
+    private static String keepsDigits(String text, String to) {
+        if (!to.equals("FLOAT") && !to.equals("DOUBLE")) {
+            return "";
+        }
+        String whole = "TRY_CAST(" + text + " AS HUGEINT)";
+        return " AND CASE WHEN regexp_full_match(trim(" + text + "::VARCHAR), " + Sql.text(WHOLE) + ") THEN "
+                + fits(whole, "HUGEINT", to) + " ELSE " + fits("TRY_CAST(" + text + " AS DOUBLE)", "DOUBLE", to) + " END";
     }
 
     /** The texts that the engine converts to a type without rounding them. */

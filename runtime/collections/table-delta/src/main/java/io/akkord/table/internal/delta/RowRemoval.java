@@ -32,7 +32,7 @@ final class RowRemoval {
     private static final long MOST_BROADCAST_KEYS = 1_000_000;
 
     private static final String FILE = Sql.name(FileScan.FILE);
-    private static final String TARGET = DeltaWriter.TARGET;
+    private static final String TARGET = Sql.name(DeltaWriter.TARGET);
 
     private final Runner runner;
     private final FileScan scan;
@@ -184,10 +184,10 @@ final class RowRemoval {
     }
 
     private static Relation select(String sql, FileScan files, List<Binding> bindings) {
-        return new Relation.Select(sql, Map.of(TARGET, new Relation.Scan(files)), bindings);
+        return new Relation.Select(sql, Map.of(DeltaWriter.TARGET, new Relation.Scan(files)), bindings);
     }
 
     private static Relation join(String sql, FileScan files, Relation source) {
-        return new Relation.Select(sql, Map.of(TARGET, new Relation.Scan(files), "source", source), List.of());
+        return new Relation.Select(sql, Map.of(DeltaWriter.TARGET, new Relation.Scan(files), "source", source), List.of());
     }
 }

@@ -54,9 +54,9 @@ public final class Vacuum {
             try (Workspace workspace = Workspace.open()) {
                 Vacuum vacuum = new Vacuum(write.openLog(), workspace, retention);
                 vacuum.requireAllowed(isForced);
-                ObjectNode info = LoggedCommit.newInfo(
-                        vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, Surroundings.timestamp());
-                long now = info.path("timestamp").asLong();
+                // The time of the commit may be later, because it follows the clocks of other writers.
+                long now = Surroundings.timestamp();
+                ObjectNode info = LoggedCommit.newInfo(vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, now);
                 List<StoredFile> unneeded = vacuum.unneeded(files, now, times);
                 if (unneeded.isEmpty() || vacuum.announce(info)) {
                     Concurrently.map(unneeded, file -> delete(vacuum.log, file));

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.delta;
 
+import io.akkord.api.GraphId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,6 +121,11 @@ class DeltaWritesTest extends WithDeltaTable {
             1::DECIMAL(6,2) | 9.99::DOUBLE | 9.99
             1::DECIMAL(6,2) | 9.999 |
             1::DOUBLE | 9007199254740993 |
+            1::DOUBLE | '9007199254740993' |
+            1::DOUBLE | '0.10000000000000001' | 0.1
+            1::FLOAT | '16777217' |
+            1::FLOAT | '0.123456789' |
+            1::FLOAT | '0.1' | 0.1
             1::FLOAT | 0.1::DOUBLE | 0.1
             DATE '2026-01-01' | TIMESTAMP '2026-01-02 00:00:00' | 2026-01-02
             DATE '2026-01-01' | TIMESTAMP '2026-01-02 10:00:00' |
@@ -388,5 +394,63 @@ class DeltaWritesTest extends WithDeltaTable {
                         .change()
                         .get())
                 .startsWith("wrote");
+    }
+
+    @Test
+    void allQueriesOfAWriteSeeOneTimeAndAConditionCannotDependOnChance() {
+        writing("SELECT 1 AS n, TIMESTAMPTZ '2020-01-01' AS paid").delta(url());
+        DeltaTable table = DeltaTable.forPath(tables, url());
+
+        writing("SELECT 2 AS n, now() AS paid")
+                .replaceWhere("paid = current_timestamp AND paid::DATE = current_date AND paid::TIMESTAMP::TIME = localtime")
+                .delta(url());
+
+        assertThat(table.delete("paid < now() - INTERVAL 1 DAY").rowsRemoved()).isEqualTo(1);
+        assertThatThrownBy(() -> table.delete("random() < 0.5")).hasMessageContaining("cannot call random()");
+        assertThatThrownBy(() -> table.delete("n IN (SELECT n FROM target)")).hasMessageContaining("target");
+        assertThat(rows(url(), "SELECT n, paid BETWEEN now() - INTERVAL 1 HOUR AND now() FROM {0}")).containsExactly("[2, true]");
+    }
+
+    @Test
+    void aCopyKeepsThePartitionValueOfAnInstantWithoutAnOffset() throws Exception {
+        String partition = "'partitionValues':{'hour':'2026-01-01 10:00:00'}";
+        commit("{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}",
+                metadata("", field("n", "long", 0), field("hour", "timestamp", 1)).replace("'partitionColumns':[]", "'partitionColumns':['hour']"),
+                add("a.parquet", "FROM range(2) t(n)", "").replace("'partitionValues':{}", partition),
+                add("b.parquet", "FROM range(2, 4) t(n)", "").replace("'partitionValues':{}", partition));
+        DeltaTable table = DeltaTable.forPath(tables, url());
+
+        table.delete("n = 0");
+        table.compact();
+
+        for (int version = 1; version <= 2; version++) {
+            assertThat(Files.readAllLines(folder.resolve("_delta_log/%020d.json".formatted(version))))
+                    .filteredOn(action -> action.startsWith("{\"add\""))
+                    .singleElement().asString().contains(partition.replace('\'', '"'));
+        }
+        assertThat(rows(url(), "SELECT count(*), max(hour) FROM {0}")).containsExactly("[3, 2026-01-01T10:00:00Z]");
+    }
+
+    @Test
+    void aJobThatHasFailedOnADirectoryMayWriteATableInstead() {
+        Table late = tables.sql("SELECT error('late')::INTEGER AS n").named("job");
+        assertThatThrownBy(() -> late.write().parquet(url() + "/plain")).hasMessageContaining("late");
+
+        tables.sql("SELECT 1 AS n").named("job").write().append().delta(url() + "/table");
+
+        assertThat(rows(url() + "/table")).containsExactly("[1]");
+    }
+
+    @Test
+    void aJobWhoseFirstAttemptHasExpiredIsNotRunAgain() {
+        Table late = tables.sql("SELECT error('late')::INTEGER AS n").named("job");
+        assertThatThrownBy(() -> late.write().append().delta(url())).hasMessageContaining("late");
+        TableWriter job = tables.sql("SELECT 1 AS n").named("job").rerunIfChanged().write().append();
+        job.delta(url());
+
+        session.delete(GraphId.of("job.folder"));
+
+        assertThatThrownBy(() -> job.delta(url())).hasMessageContaining("has expired");
+        assertThat(rows(url())).containsExactly("[1]");
     }
 }

@@ -86,6 +86,11 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
     }
 
     @Override
+    public Class<DatabaseWrite> writeType() {
+ return DatabaseWrite.class;
+}
+
+    @Override
     public Task<DatabaseWrite> begin(List<DatabaseWrite> earlier) {
         return DatabaseWrite.beginning(destination);
     }

@@ -18,6 +18,8 @@ public interface Destination<W, R> {
     /** Names the place in messages, without any secret. */
     String label();
 
+    Class<W> writeType();
+
     /**
      * Returns the impure task that begins a write, before any input is listed.
      *

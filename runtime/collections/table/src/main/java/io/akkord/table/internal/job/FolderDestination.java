@@ -18,6 +18,11 @@ public record FolderDestination(String url, boolean overwrites) implements Desti
     }
 
     @Override
+    public Class<OutputFolder> writeType() {
+ return OutputFolder.class;
+}
+
+    @Override
     public Task<OutputFolder> begin(List<OutputFolder> earlier) {
         return OutputFolder.begin(url, overwrites);
     }

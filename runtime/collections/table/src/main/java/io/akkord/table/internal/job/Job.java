@@ -1,5 +1,6 @@
 package io.akkord.table.internal.job;
 
+import io.akkord.table.query.Notices;
 import io.akkord.api.AkkordException;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphRejectedException;
@@ -226,10 +227,13 @@ public final class Job<R> {
         return false;
     }
 
+    /** A program that only wanted to silence the guesses about its files must still see this. */
     private void warn(String problem, String option) {
-        runner.notices()
-                .warn("the job \"" + runner.name().orElseThrow() + "\" returns the result of an earlier run, but "
-                        + problem + "; to run it again, use a new name" + option);
+        String warning = "the job \"" + runner.name().orElseThrow() + "\" returns the result of an earlier run, but " + problem + "; to run it again, use a new name" + option;
+        runner.notices().warn(warning);
+        if (!(runner.notices() instanceof Notices.Logged)) {
+            new Notices.Logged().warn(warning);
+        }
     }
 
     /** @param isResultOfGraph whether the body returns the result of its main graph */

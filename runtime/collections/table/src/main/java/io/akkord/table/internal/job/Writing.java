@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * one has committed. A commit that comes later than that excludes its own, so the answer is recorded and stays valid.
  */
 final class Writing<W, R> implements Action<R> {
+    private static final String EARLIER = "earlier";
+
     private record Write<W>(Attempt attempt, W id) {}
 
     private final NamedGraphs graphs;
@@ -36,10 +38,7 @@ final class Writing<W, R> implements Action<R> {
     @Override
     public R carryOut(Attempt attempt) {
         if (attempt.isNamed()) {
-            writes.clear();
-            for (Attempt each : attempt.earlier()) {
-                graphs.<W>result(each.name() + "." + Attempt.BEGIN).ifPresent(id -> writes.add(new Write<>(each, id)));
-            }
+            recallWrites(attempt);
         }
         List<Write<W>> earlier = List.copyOf(writes);
         Write<W> write;
@@ -54,11 +53,34 @@ final class Writing<W, R> implements Action<R> {
         return committedBefore(attempt, earlier).orElseGet(() -> body.apply(attempt.runner(), write.id()));
     }
 
+    /** A write to another kind of destination cannot have changed this one. */
+    private void recallWrites(Attempt attempt) {
+        writes.clear();
+        boolean hasBegun = false;
+        for (Attempt each : attempt.earlier()) {
+            requireRemembered(each, hasBegun);
+            Optional<Object> id = graphs.result(each.name() + "." + Attempt.BEGIN);
+            hasBegun |= id.isPresent();
+            id.filter(destination.writeType()::isInstance).ifPresent(own -> writes.add(new Write<>(each, destination.writeType().cast(own))));
+        }
+        if (!attempt.earlier().isEmpty()) {
+            requireRemembered(attempt, hasBegun);
+        }
+    }
+
+    /** The graphs of the first attempt expire before the others, and its write may be the one that has committed. */
+    private void requireRemembered(Attempt attempt, boolean knowsEarlierWrite) {
+        if (!knowsEarlierWrite && graphs.state(attempt.name() + "." + EARLIER) != NamedGraphs.State.ABSENT) {
+            throw new TableException("the first attempt of this job has expired or was deleted, so it is unknown whether it has committed to "
+                    + destination.label() + "; check the output, and use a new name to write it again");
+        }
+    }
+
     private Optional<R> committedBefore(Attempt attempt, List<Write<W>> earlier) {
         if (earlier.isEmpty()) {
             return Optional.empty();
         }
-        List<Commit<R>> commits = step(attempt, "earlier", commitsOf(earlier));
+        List<Commit<R>> commits = step(attempt, EARLIER, commitsOf(earlier));
         for (int i = 0; i < commits.size(); i++) {
             Optional<R> result = commits.get(i).result();
             if (result.isPresent()) {

@@ -1,4 +1,4 @@
-package io.akkord.storage;
+package io.akkord.storage.internal.zstd;
 
 import io.airlift.compress.zstd.ZstdInputStream;
 import io.akkord.storage.store.BlockStream;
@@ -12,13 +12,13 @@ import java.io.InputStream;
  * The library ends without a word if up to three bytes follow the last whole frame. So after its end it is given three
  * more: with any that it has left they make the four of a frame's start, which it refuses.
  */
-final class ZstdFrames extends BlockStream {
+public final class ZstdFrames extends BlockStream {
     private final InputStream compressed;
     private final CompressedInput source;
     private final InputStream plain;
     private boolean ended;
 
-    ZstdFrames(InputStream compressed) {
+    public ZstdFrames(InputStream compressed) {
         this.compressed = compressed;
         this.source = new CompressedInput(compressed);
         this.plain = new ZstdInputStream(source);

@@ -1,4 +1,4 @@
-package io.akkord.storage;
+package io.akkord.storage.internal.zstd;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.IOException;
@@ -6,14 +6,14 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 
 /** Decodes zstd with zstd-jni. Only this class needs that library. */
-final class NativeZstd {
+public final class NativeZstd {
 
     /** The largest window of {@code zstd --long}, 2 GiB. It lies outside the heap and fills only as data is read. */
     private static final int MAX_WINDOW_LOG = 31;
 
     private NativeZstd() {}
 
-    static InputStream decoder(InputStream in) throws IOException {
+    public static InputStream decoder(InputStream in) throws IOException {
         return new ZstdInputStreamNoFinalizer(new LastByteAlone(in)).setLongMax(MAX_WINDOW_LOG);
     }
 
