@@ -120,7 +120,7 @@ public final class TableFormats {
 
         String cannotBeWritten() {
             return described()
-                    + ". Plain files would damage the table"
+                    + ". Other files in its directory would damage the table"
                     + (format == Format.DELTA
                             ? ", which write().delta(url) can change"
                             : ", and Akkord cannot write that format")

@@ -382,20 +382,20 @@ public sealed class Table extends TableActions permits CachedTable {
      * Keeps the first row of each key, in the order of this table. Sort first to choose the row, and always after an
      * operation with unspecified row order, such as a join.
      *
-     * <p>Two NULL values count as equal, and the row order of the result is unspecified.
+     * <p>Two NULL values count as equal, and the remaining rows keep their order.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales.csv").orderBy("day desc").dropDuplicates("city").show();
      * }</pre>
      *
-     * @param keys the key columns; without any, this method is equivalent to {@link #distinct}
+     * @param keys the key columns; without any, all columns form the key, for which {@link #distinct} is faster
      */
     public Table dropDuplicates(String... keys) {
         if (keys.length == 0) {
-            return distinct();
+            return derived(table -> table.dropDuplicates(table.names().toArray(String[]::new)));
         }
         String first = " QUALIFY row_number() OVER (PARTITION BY " + Sql.list(List.of(keys), Sql::name) + " ORDER BY "
-                + POSITION + ") = 1";
+                + POSITION + ") = 1 ORDER BY " + POSITION;
         return new Table(
                 runner, numbered().query(BoundSql.of("* EXCLUDE (", POSITION, ")"), first, ColumnUse.ANY), heading);
     }

@@ -31,13 +31,14 @@ class EverydayMethodsTest extends WithTables {
     @Test
     void theFirstRowOfEachKeyIsKept() {
         assertThat(numbered().dropDuplicates("key").select("id").toList(int.class))
-                .containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6);
+                .containsExactly(0, 1, 2, 3, 4, 5, 6);
         assertThat(numbered()
                         .orderBy("id desc")
                         .dropDuplicates("KEY")
                         .select("id")
                         .toList(int.class))
-                .containsExactlyInAnyOrder(293, 294, 295, 296, 297, 298, 299);
+                .containsExactly(299, 298, 297, 296, 295, 294, 293);
+ assertThat(lines(orders.select("day", "status").dropDuplicates().limit(2))).containsExactly("mon F", "tue O");
         assertThat(lines(orders.dropDuplicates("customer", "day")
                         .dropDuplicates("day")
                         .select("day")))

@@ -1,5 +1,7 @@
 package io.akkord.execution.direct;
 
+import java.util.concurrent.TimeUnit;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation0;
 import io.akkord.api.Operation1;
@@ -44,7 +46,6 @@ final class DirectTask {
         if (task.choice().isPresent()
                 || task.kind() == Task.Kind.METHOD
                 || task.kind() == Task.Kind.ANSWER
-                || task.options().effect()
                 || !task.options().limits().isEmpty()) {
             throw DirectSession.unsupported(task);
         }
@@ -94,8 +95,24 @@ final class DirectTask {
         return values;
     }
 
+    /** Only an effect is repeated, because its failure leaves its outcome unknown. */
     @Nullable
     Object call() throws Exception {
+        RetryPolicy retry = task.options().effect() ? task.options().retry() : RetryPolicy.NONE;
+        for (int tries = 1; ; tries++) {
+            try {
+                return callOnce();
+            } catch (Exception e) {
+                if (tries >= retry.maxTries() || !retry.covers(e.getClass())) {
+                    throw e;
+                }
+                System.getLogger(DirectTask.class.getName()).log(System.Logger.Level.WARNING, "Trying again after {0}", e.toString());
+                TimeUnit.NANOSECONDS.sleep(retry.backoffAfter(tries).toNanos());
+            }
+        }
+    }
+
+    private @Nullable Object callOnce() throws Exception {
         Operation operation = task.operation().orElseThrow();
         List<@Nullable Object> arguments = arguments();
         if (task.inputs() instanceof FirstParts parts) {

@@ -163,6 +163,22 @@ class SqlCommandTest {
     }
 
     @Test
+    void aScriptChangesADeltaTableWithoutANode() throws IOException {
+        String script = """
+                create table 'T' as from range(5) t(id);
+                insert into 'T' values (5), (6);
+                merge into 'T' t using (select 7 as id) s on t.id = s.id when matched then update set * when not matched then insert *;
+                delete from 'T' where id in (select id from 'T' order by id limit 2);
+                optimize 'T';
+                vacuum 'T' retain 0 hours force;
+                copy (select string_agg(id, '-' order by id) as ids from 'T') to 'T.csv'""";
+
+        inThisJvm(script.replace("'T", "'" + work.resolve("orders")));
+
+        assertThat(Files.readAllLines(work.resolve("orders.csv"))).containsExactly("ids", "2-3-4-5-6-7");
+    }
+
+    @Test
     void wrongUsageIsRefusedBeforeAnythingRuns() {
         Stream.of(
                         List.of("use one of them", "select 1", "--csv", "--json"),

@@ -206,7 +206,11 @@ public final class Committer {
                 .put(
                         "isBlindAppend",
                         !change.base().isRead() && change.removal().equals(Change.Removal.NONE));
-        change.parameters().forEach(info.putObject("operationParameters")::put);
+        ObjectNode parameters = info.putObject("operationParameters");
+        change.parameters().forEach(parameters::put);
+        if (change.base().isRead() || change.removal().isTotal()) {
+            parameters.put(LoggedCommit.ALL_ROWS, "true");
+        }
         if (write.version() >= 0) {
             info.put("readVersion", write.version());
         }

@@ -59,14 +59,15 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
         return Task.call(DeltaDestination::hasCommit, write, result.version()).impure();
     }
 
-    /** Later commits do not count, because they are what a table is for. */
+    /** Later commits are what a table is for, so they count only if the write has replaced all rows or has read the table. */
     public static boolean hasCommit(DeltaWrite write, long version) throws IOException {
         DeltaLog log = write.openLog();
-        return version <= log.latest()
-                && (version < log.earliest()
-                        || LoggedCommit.read(version, log.commitFile(version), log)
-                                .resultOf(write.id())
-                                .isPresent());
+        if (version > log.latest() || version < log.earliest()) {
+            return version <= log.latest();
+        }
+        LoggedCommit own = LoggedCommit.read(version, log.commitFile(version), log);
+        return own.resultOf(write.id()).isPresent()
+                && !(own.concernsAllRows() && LoggedCommit.after(version, log).stream().anyMatch(LoggedCommit::changesData));
     }
 
     /** Returns whether a vacuum since the start of a write may have deleted files that it reads, and it has not committed. */

@@ -33,6 +33,7 @@ final class FileStatistics {
         ObjectNode minima = json.putObject("minValues");
         ObjectNode maxima = json.putObject("maxValues");
         ObjectNode nulls = json.putObject("nullCount");
+        boolean isComplete = true;
         for (Column column : columns) {
             if (SqlType.parse(column.type()).kind() == SqlType.Kind.SCALAR
                     && reported.get(Sql.name(column.name())) instanceof Map<?, ?> known) {
@@ -45,8 +46,14 @@ final class FileStatistics {
                 if (min.isPresent() && max.isPresent() && !"true".equals(known.get("has_nan"))) {
                     minima.putRawValue(column.name(), new RawValue(min.get()));
                     maxima.putRawValue(column.name(), new RawValue(max.get()));
+                } else if (!column.type().equals("BLOB") && nulls.path(column.name()).asLong() < rows) {
+                    isComplete = false;
                 }
             }
+        }
+        if (!isComplete) {
+            // deltalake takes a missing bound beside others for NULL, and then skips the file for every filter on that column.
+            json.remove(List.of("minValues", "maxValues"));
         }
         return json.toString();
     }
@@ -59,11 +66,13 @@ final class FileStatistics {
         boolean isMax = name.equals("max");
         if (type.equals("VARCHAR")) {
             return shortened(text, isMax).map(FileStatistics::quoted);
+        } else if (type.equals("BOOLEAN")) {
+            return Optional.of(Boolean.toString(text.matches("1|true")));
         } else if (type.startsWith("TIMESTAMP")) {
             return Value.parse(type, text)
                     .map(time -> inMillis(LocalDateTime.ofInstant(time.asInstant(), ZoneOffset.UTC), isMax))
                     .filter(time -> time.getYear() > 0 && time.getYear() <= LAST_YEAR)
-                    .map(time -> quoted(MILLIS.format(time) + (Value.isInstant(type) ? "Z" : "")));
+                    .map(time -> quoted((time.getNano() % 1_000_000 == 0 ? MILLIS : DateTimeFormatter.ISO_LOCAL_DATE_TIME).format(time) + (Value.isInstant(type) ? "Z" : "")));
         }
         Optional<Value> value = Value.parse(type, text);
         if (type.equals("DATE")) {
@@ -74,13 +83,14 @@ final class FileStatistics {
         } else if (type.equals("DOUBLE")) {
             return value.map(any -> Double.toString(Double.parseDouble(text)));
         }
-        return value.filter(any -> !type.equals("BOOLEAN"))
-                .map(number -> number.number().toPlainString());
+        return value.map(number -> number.number().toPlainString());
     }
 
+    /** The last moment of the year 9999, which often marks a current row, cannot be rounded up and so stays exact. */
     private static LocalDateTime inMillis(LocalDateTime time, boolean roundsUp) {
         LocalDateTime truncated = time.truncatedTo(ChronoUnit.MILLIS);
-        return roundsUp && truncated.isBefore(time) ? truncated.plus(1, ChronoUnit.MILLIS) : truncated;
+        LocalDateTime rounded = roundsUp && truncated.isBefore(time) ? truncated.plus(1, ChronoUnit.MILLIS) : truncated;
+        return rounded.getYear() > LAST_YEAR ? time : rounded;
     }
 
     /** A shortened maximum ends with the last character of Unicode, which is above the one that it replaces. */

@@ -26,6 +26,9 @@ import java.util.Optional;
 record LoggedCommit(long version, JsonNode info, List<String> added, Map<String, Long> removed, boolean changesData) {
     static final String VACUUM = "VACUUM START";
 
+    /** Marks a write that has replaced all rows, or whose rows were computed from the table. */
+    static final String ALL_ROWS = "concernsAllRows";
+
     /** Returns the commits after a version, in their order. */
     static List<LoggedCommit> after(long version, DeltaLog log) throws IOException {
         List<Map.Entry<Long, StoredFile>> files = new ArrayList<>();
@@ -97,6 +100,10 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
                         added.size(),
                         removed.size()))
                 .filter(any -> info.path("txnId").asText().equals(id));
+    }
+
+    boolean concernsAllRows() {
+        return info.path("operationParameters").path(ALL_ROWS).asBoolean();
     }
 
     /** Whether this announces a vacuum that may delete the uncommitted files of a write which began at a time. */

@@ -147,7 +147,7 @@ final class RowCast {
                 ? cast
                 : unless(
                         value + " IS NOT NULL AND (" + fits + ") IS NOT TRUE",
-                        problem(path, type, value, "it has the type " + from + ", so cast or round it in the query"),
+                        problem(path, type, value, from.text().equals(type) ? "replace it, for example with NULL" : "it has the type " + from + ", so cast or round it in the query, or change the type of the column with overwriteSchema()"),
                         cast);
     }
 
@@ -156,7 +156,7 @@ final class RowCast {
         String cast = "TRY_CAST(" + value + " AS " + to + ")";
         String returns = "TRY_CAST(" + cast + " AS " + from + ") = " + value;
         if (Value.isTime(from) && Value.isTime(to)) {
-            return "isfinite(" + value + ")" + (from.equals(to) ? "" : " AND " + returns);
+            return "isfinite(" + cast + ")" + (from.equals(to) ? "" : " AND " + returns);
         } else if (from.equals(to) || (isText(from) && (to.equals("VARCHAR") || to.equals("BLOB")))) {
             return "true";
         } else if (to.equals("VARCHAR")) {

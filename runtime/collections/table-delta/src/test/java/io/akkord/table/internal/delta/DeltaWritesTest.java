@@ -132,6 +132,8 @@ class DeltaWritesTest extends WithDeltaTable {
             DATE '2026-01-01' | '2026-01-02 10:00:00' |
             DATE '2026-01-01' | DATE 'infinity' |
             TIMESTAMP '2026-01-01' | make_timestamp_ns(1001) |
+            TIMESTAMPTZ '2026-01-01' | '2026-01-01 00:00:00.000000001+00'::TIMESTAMPTZ_NS |
+            TIMESTAMPTZ '2026-01-01' | '2026-01-01 00:00:00.000001+00'::TIMESTAMPTZ_NS | 2026-01-01 00:00:00.000001+00
             TIMESTAMP '2026-01-01' | '2026-01-01 10:00:00+02' |
             {'a': 1, 'b': [1]} | {'B': ['2']} | {'a': NULL, 'b': [2]}
             {'a': 1, 'b': [1]} | {'b': [2.5]} |
@@ -192,7 +194,7 @@ class DeltaWritesTest extends WithDeltaTable {
     @Test
     void statisticsSkipFilesButNeverARowThatMatches() throws IOException {
         writing(
-                        "SELECT 1 AS n, repeat('a', 40) || 'z' AS s, 'nan'::DOUBLE AS x, TIMESTAMP '2026-01-01 00:00:00.0009' AS t UNION ALL SELECT 2, 'a', 1, TIMESTAMP '2025-01-01'")
+                        "SELECT 1 AS n, repeat('a', 40) || 'z' AS s, 6::DOUBLE AS x, TIMESTAMP '2026-01-01 00:00:00.0009' AS t UNION ALL SELECT 2, 'a', 1, TIMESTAMP '2025-01-01'")
                 .delta(url());
         List<StoredFile> first = Storage.unguarded().files(url(), 1);
         writing("SELECT 7 AS n, 'b' AS s, 0 AS x, TIMESTAMP '2027-01-01' AS t")
@@ -452,5 +454,55 @@ class DeltaWritesTest extends WithDeltaTable {
 
         assertThatThrownBy(() -> job.delta(url())).hasMessageContaining("has expired");
         assertThat(rows(url())).containsExactly("[1]");
+    }
+
+    @Test
+    void aFinishedJobRunsAgainIfItsSourceWasRecreatedOrAnotherWriterHasChangedWhatItOverwrites() throws IOException {
+        String source = url() + "/source";
+        String target = url() + "/target";
+        TableWriter job = tables.delta(source).named("job").rerunIfChanged().write().overwrite();
+        writing("SELECT 1 AS n").delta(source);
+        job.delta(target);
+
+        Storage.unguarded().delete(source);
+        writing("SELECT 2 AS n").delta(source);
+        assertThat(job.delta(target).version()).isEqualTo(1);
+        assertThat(job.delta(target).version()).isEqualTo(1);
+        writing("SELECT 3 AS n").append().delta(target);
+
+        assertThat(job.delta(target).version()).isEqualTo(3);
+        assertThat(rows(target)).containsExactly("[2]");
+    }
+
+    @Test
+    void aConditionInSqlCanUseMacrosAndSubqueriesAndAMissingPartitionColumnIsNull() {
+        try (SqlSession sql = new SqlSession(tables)) {
+            for (String statement : List.of(
+                    "create table 'URL' partitioned by (day) as select id, 1 as day from range(8) t(id)",
+                    "insert into 'URL' (id) values (8)",
+                    "create macro small(x) as x < 2",
+                    "create table erased as select id from (values (3), (4), (null)) t(id)",
+                    "delete from 'URL' where small(id) or id in (select id from erased) -- by request",
+                    "delete from 'URL' where id not in (from erased) or id in (from erased where false)",
+                    "delete from 'URL' where id = (select max(id) - 1 from 'URL')")) {
+                if (sql.execute(statement.replace("URL", url()), List.of()) instanceof StatementResult.ToCommit commit) {
+                    assertThat(commit.change().get()).contains("version");
+                }
+            }
+        }
+        DeltaTable.forPath(tables, url()).delete("id in {0}", List.of(5, 9));
+
+        assertThat(rows(url())).containsExactly("[2, 1]", "[6, 1]", "[8, null]");
+    }
+
+    @Test
+    void aFileHasBoundsForAllItsColumnsOrForNone() throws IOException {
+        writing("SELECT 1.5::DOUBLE AS x, true AS flag, TIMESTAMPTZ '9999-12-31 23:59:59.999999+00' AS until").delta(url());
+        writing("SELECT unnest([1, 'nan'::DOUBLE]) AS x, true AS flag").append().delta(url());
+
+        assertThat(folder.resolve("_delta_log/%020d.json".formatted(0))).content().contains("9999-12-31T23:59:59.999999Z", "flag\\\":true");
+        assertThat(folder.resolve("_delta_log/%020d.json".formatted(1))).content().contains("nullCount").doesNotContain("minValues", "maxValues");
+        assertThat(rows(url(), "SELECT count(*) FROM {0} WHERE until > TIMESTAMPTZ '9999-12-31 23:59:59.9995+00' AND flag")).containsExactly("[1]");
+ assertThat(tables.delta(url()).where("x > 5").count()).isEqualTo(1);
     }
 }

@@ -38,7 +38,7 @@ class RandomWritesTest extends WithDeltaTable {
             "id >= 20 AND id < 30",
             "amount > 12345678901234590.5",
             "note > 'éééééééééééééééééééééééééééééééééé2'",
-            "seen > TIMESTAMP '2026-01-01 00:00:00.000020'",
+            "seen > '2026-01-01 00:00:00.000020'",
             "ratio < 2.25");
     private static final String ROWS =
             """

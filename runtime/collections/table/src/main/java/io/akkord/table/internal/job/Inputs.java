@@ -1,5 +1,6 @@
 package io.akkord.table.internal.job;
 
+import java.util.stream.Stream;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.storage.StoredFile;
@@ -84,10 +85,8 @@ final class Inputs {
     }
 
     private List<String> describe(TableSource source, SourceUse use) {
-        if (source instanceof LakeTableSource lake) {
-            return isOwn.test(lake.location())
-                    ? List.of()
-                    : List.of(use.listing().facts().label());
+        if (source instanceof LakeTableSource lake && isOwn.test(lake.location())) {
+            return List.of();
         }
         List<Object> values = new ArrayList<>();
         collect(wanted(use).partitions(), values);
@@ -96,7 +95,10 @@ final class Inputs {
                 .map(StoredFile.class::cast)
                 .distinct()
                 .toList();
-        if (files.isEmpty()) {
+        if (source instanceof LakeTableSource) {
+            // A table that was deleted and created again repeats its version numbers, but not the names of its files.
+            return Stream.concat(Stream.of(use.listing().facts().label()), files.stream().map(StoredFile::url).sorted()).toList();
+        } else if (files.isEmpty()) {
             return List.of(values.stream().map(String::valueOf).collect(Collectors.joining("\n")));
         }
         return files.stream()

@@ -194,6 +194,12 @@ final class Catalog implements AutoCloseable {
                 used.stream().map(query.values::get).toArray());
     }
 
+    /** Returns tables that know the time zone and the macros that a statement calls. */
+    Tables withMacrosOf(String statement) {
+        macrosCalledBy(statement).forEach(this::resolveMacro);
+        return withResolvedMacros;
+    }
+
     private Stream<String> macrosCalledBy(String sql) {
         return macros.keySet().stream().filter(new SqlTokens(sql)::mayCall);
     }

@@ -215,10 +215,39 @@ final class DeltaStatement {
 
     /** A condition takes only the values that it uses, so they are numbered anew. */
     private <T> T withValues(String condition, BiFunction<String, @Nullable Object[], T> use) {
-        List<Integer> used = SqlScript.placeholders(condition);
-        return use.apply(
-                SqlScript.replace(condition, number -> "{" + used.indexOf(number) + "}"),
-                used.stream().map(values::get).toArray());
+        List<@Nullable Object> all = new ArrayList<>(values);
+        String closed = withoutSubqueries(new SqlTokens(condition), all);
+        List<Integer> used = SqlScript.placeholders(closed);
+        return use.apply(SqlScript.replace(closed, number -> "{" + used.indexOf(number) + "}"), used.stream().map(all::get).toArray());
+    }
+
+    /** Several queries of a write evaluate its condition, so each subquery runs once and is replaced by a list of its values. */
+    private String withoutSubqueries(SqlTokens condition, List<@Nullable Object> arguments) {
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        int next = 0;
+        while (next < condition.size()) {
+            if (condition.is(next, "(") && condition.is(next + 1, "select", "from", "with")) {
+                int end = condition.after(next);
+                text.append(condition.text(copied, next)).append("\n(SELECT unnest({").append(arguments.size()).append("})) ");
+                arguments.add(valuesOf(condition.text(next + 1, end - 1)));
+                copied = end;
+                next = end;
+            } else {
+                next++;
+            }
+        }
+        return text + condition.text(copied, condition.size());
+    }
+
+    private List<@Nullable Object> valuesOf(String subquery) {
+        Table rows = query.apply(subquery);
+        if (rows.columns().size() != 1) {
+            throw new TableException("a subquery in the condition of a change must have one column, but has " + rows.columns());
+        }
+        List<@Nullable Object> found = new ArrayList<>();
+        rows.rows().forEach(row -> found.add(row.get(0)));
+        return found;
     }
 
     private String report(DeltaCommit commit) {

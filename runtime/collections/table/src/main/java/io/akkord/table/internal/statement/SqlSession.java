@@ -119,7 +119,7 @@ public final class SqlSession implements AutoCloseable {
         Matcher parts = CREATE.matcher(SqlTokens.withoutComments(statement));
         if (DeltaStatement.isOne(statement)) {
             return new StatementResult.ToCommit(() ->
-                    new DeltaStatement(statement, values, tables.withTimeZone(zone), sql -> query(sql, values)).run());
+                    new DeltaStatement(statement, values, catalog.withMacrosOf(statement), sql -> query(sql, values)).run());
         } else if (parts.matches()) {
             create(parts, values);
         } else if (parts.usePattern(DROP).matches()) {
