@@ -1,8 +1,8 @@
 package io.akkord.storage;
 
-import io.akkord.storage.internal.zstd.ZstdFrames;
-import io.akkord.storage.internal.zstd.NativeZstd;
 import io.airlift.compress.zstd.ZstdOutputStream;
+import io.akkord.storage.internal.zstd.NativeZstd;
+import io.akkord.storage.internal.zstd.ZstdFrames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

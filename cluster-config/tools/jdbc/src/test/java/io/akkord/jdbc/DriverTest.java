@@ -154,7 +154,8 @@ class DriverTest extends WithConnection {
     void writingAndWrongUrlsAreRefused() {
         assertThatThrownBy(() -> firstRow("copy all_sales to '" + folder + "/copy.csv'"))
                 .hasMessageContaining("read-only");
-        assertThatThrownBy(() -> firstRow("create table '" + folder + "/delta' as select 1 as n")).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> firstRow("create table '" + folder + "/delta' as select 1 as n"))
+                .hasMessageContaining("read-only");
         assertThat(folder.resolve("delta")).doesNotExist();
         assertThatThrownBy(() -> firstRow("delete from all_sales")).isInstanceOf(SQLException.class);
         assertThatThrownBy(() -> DriverManager.getConnection(url + "&cert=x"))

@@ -38,7 +38,8 @@ class EverydayMethodsTest extends WithTables {
                         .select("id")
                         .toList(int.class))
                 .containsExactly(299, 298, 297, 296, 295, 294, 293);
- assertThat(lines(orders.select("day", "status").dropDuplicates().limit(2))).containsExactly("mon F", "tue O");
+        assertThat(lines(orders.select("day", "status").dropDuplicates().limit(2)))
+                .containsExactly("mon F", "tue O");
         assertThat(lines(orders.dropDuplicates("customer", "day")
                         .dropDuplicates("day")
                         .select("day")))

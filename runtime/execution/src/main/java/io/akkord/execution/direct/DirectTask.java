@@ -1,7 +1,5 @@
 package io.akkord.execution.direct;
 
-import java.util.concurrent.TimeUnit;
-import io.akkord.api.RetryPolicy;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation0;
 import io.akkord.api.Operation1;
@@ -12,6 +10,7 @@ import io.akkord.api.Operation5;
 import io.akkord.api.Operation6;
 import io.akkord.api.Operation7;
 import io.akkord.api.Operation8;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.ExchangeInputs;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +106,8 @@ final class DirectTask {
                 if (tries >= retry.maxTries() || !retry.covers(e.getClass())) {
                     throw e;
                 }
-                System.getLogger(DirectTask.class.getName()).log(System.Logger.Level.WARNING, "Trying again after {0}", e.toString());
+                System.getLogger(DirectTask.class.getName())
+                        .log(System.Logger.Level.WARNING, "Trying again after {0}", e.toString());
                 TimeUnit.NANOSECONDS.sleep(retry.backoffAfter(tries).toNanos());
             }
         }

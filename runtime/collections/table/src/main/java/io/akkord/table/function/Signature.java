@@ -8,8 +8,10 @@ import io.akkord.table.value.ClassToken;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
 import io.akkord.table.value.TypeInference;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /** A user's function with its types. */
 public record Signature(Portable<Operation> function, List<ClassToken> parameters, ClassToken result) {
@@ -24,7 +26,12 @@ public record Signature(Portable<Operation> function, List<ClassToken> parameter
 
     /** Whether the class of the result leaves its type open. */
     public boolean needsDeclaredResult() {
-        return VectorType.isContainer(result.type()) || InferredRows.needsValues(result.type());
+        return isContainer(result.type()) || InferredRows.needsValues(result.type());
+    }
+
+    /** Clients call this, and they may lack the engine's classes, which {@link VectorType} needs. */
+    static boolean isContainer(Class<?> type) {
+        return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
     }
 
     SqlType resultType() {

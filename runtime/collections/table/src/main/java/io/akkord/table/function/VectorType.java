@@ -10,10 +10,8 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBColumnType;
 import org.duckdb.DuckDBReadableVector;
@@ -47,7 +45,7 @@ enum VectorType {
     }
 
     static VectorType ofParameter(Class<?> type) {
-        if (type.isRecord() || (type.isArray() && type != byte[].class) || isContainer(type)) {
+        if (type.isRecord() || (type.isArray() && type != byte[].class) || Signature.isContainer(type)) {
             return NESTED;
         }
         return Stream.of(values())
@@ -56,10 +54,6 @@ enum VectorType {
                 .orElseThrow(() -> new TableException("a function cannot accept a " + type.getSimpleName()
                         + "; use one of " + Sql.list(EnumSet.range(BOOLEAN, BYTES), each -> each.java.getSimpleName())
                         + ", List, Map, Row, an array or a record"));
-    }
-
-    static boolean isContainer(Class<?> type) {
-        return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
     }
 
     static VectorType ofResult(Class<?> type) {

@@ -43,7 +43,7 @@ public record Layout(List<String> keys, int partitions, boolean isForFiles) {
     Fragment apply(Fragment rows, List<Column> columns, Stages stages) {
         // A write that needs a missing column says so itself, and another fills it with NULL.
         List<Expression> values = keys.stream()
-.filter(key -> !isForFiles || Names.indexOf(key, Names.of(columns)) >= 0)
+                .filter(key -> !isForFiles || Names.indexOf(key, Names.of(columns)) >= 0)
                 .map(key -> Expression.of(rows.fields().get(Names.require(key, Names.of(columns), "the table"))))
                 .toList();
         Repartitioning repartitioning = new Repartitioning(stages);

@@ -1,7 +1,5 @@
 package io.akkord.samples.storage;
 
-import java.time.Duration;
-import io.akkord.table.DeltaTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,10 +16,12 @@ import io.akkord.learn.tree.Boosting;
 import io.akkord.storage.testkit.HdfsServer;
 import io.akkord.storage.testkit.S3Server;
 import io.akkord.storage.testkit.Server;
+import io.akkord.table.DeltaTable;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -128,7 +128,8 @@ class SameAnswerTest {
 
         sales.where("city > 0").write().partitionBy("city").delta(root + "/delta");
         sales.where("city < 2").write().merge("note").delta(root + "/delta");
-        assertThat(DeltaTable.forPath(tables, root + "/delta").forceVacuum(Duration.ZERO)).isEqualTo(1);
+        assertThat(DeltaTable.forPath(tables, root + "/delta").forceVacuum(Duration.ZERO))
+                .isEqualTo(1);
         assertThat(totals(tables.delta(root + "/delta")).toList(Total.class)).isEqualTo(EXPECTED);
 
         Bags bags = Bags.in(akkord);

@@ -1,6 +1,5 @@
 package io.akkord.samples.tables;
 
-import java.util.ArrayList;
 import static io.akkord.samples.clicks.TestDatabase.MARIADB;
 import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +19,7 @@ import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.write.WriteOptions;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -155,7 +155,11 @@ class DatabaseWritesTest {
     void aNamedAppendIsPlannedAnewAfterAFailureAndIsNotRepeatedAfterASuccess(TestDatabase database) throws Exception {
         database.execute("CREATE TABLE nightly (id int PRIMARY KEY); INSERT INTO nightly VALUES (1)");
         List<String> warnings = new ArrayList<>();
-        TableWriter job = tables.onGuess(warnings::add).sql("from range(3) t(id)").named("nightly-" + database).write().append();
+        TableWriter job = tables.onGuess(warnings::add)
+                .sql("from range(3) t(id)")
+                .named("nightly-" + database)
+                .write()
+                .append();
 
         assertThatThrownBy(() -> write(job, database, "nightly")).hasMessageMatching("(?i).*duplicate.*");
         database.execute("DELETE FROM nightly");

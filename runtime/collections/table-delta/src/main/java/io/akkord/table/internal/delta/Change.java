@@ -1,14 +1,14 @@
 package io.akkord.table.internal.delta;
 
 import io.akkord.table.internal.scan.Value;
-import java.util.stream.Collectors;
 import io.akkord.table.value.Names;
-import io.delta.kernel.types.TimestampType;
-import io.delta.kernel.types.StructField;
 import io.akkord.table.write.WriteOptions.Condition;
+import io.delta.kernel.types.StructField;
+import io.delta.kernel.types.TimestampType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a write wants to commit.
@@ -59,13 +59,16 @@ public record Change(
     List<LoggedFile> newFilesFor(List<LoggedFile> originals) {
         List<LoggedFile> copies = removal.copies;
         for (StructField field : table.schema().fields()) {
-            if (field.getDataType() instanceof TimestampType && Names.indexOf(field.getName(), table.partitionColumns()) >= 0) {
+            if (field.getDataType() instanceof TimestampType
+                    && Names.indexOf(field.getName(), table.partitionColumns()) >= 0) {
                 String key = table.mapping().physicalName(field);
                 Map<String, List<String>> spellings = originals.stream()
                         .map(file -> file.partitionValues().getOrDefault(key, ""))
                         .distinct()
                         .collect(Collectors.groupingBy(Change::instantOf));
-                copies = copies.stream().map(copy -> respelled(copy, key, spellings)).toList();
+                copies = copies.stream()
+                        .map(copy -> respelled(copy, key, spellings))
+                        .toList();
             }
         }
         return DataFileSink.joined(List.of(added, copies));
@@ -73,12 +76,17 @@ public record Change(
 
     /** Where the originals of an instant differ, a writer has already taken the text without an offset for UTC. */
     private static LoggedFile respelled(LoggedFile copy, String key, Map<String, List<String>> spellings) {
-        List<String> texts = spellings.getOrDefault(instantOf(copy.partitionValues().getOrDefault(key, "")), List.of());
-        return texts.isEmpty() || texts.stream().anyMatch(text -> text.endsWith("Z")) ? copy : copy.withPartitionValue(key, texts.get(0));
+        List<String> texts =
+                spellings.getOrDefault(instantOf(copy.partitionValues().getOrDefault(key, "")), List.of());
+        return texts.isEmpty() || texts.stream().anyMatch(text -> text.endsWith("Z"))
+                ? copy
+                : copy.withPartitionValue(key, texts.get(0));
     }
 
     private static String instantOf(String text) {
-        return Value.parse("TIMESTAMP WITH TIME ZONE", text).map(time -> time.asInstant().toString()).orElse(text);
+        return Value.parse("TIMESTAMP WITH TIME ZONE", text)
+                .map(time -> time.asInstant().toString())
+                .orElse(text);
     }
 
     List<LoggedFile> newFiles() {

@@ -75,6 +75,11 @@ final class CheckpointWriter {
                 file.put("path", log.spelled(file.path("path").asText())).put("dataChange", false);
             }
         }
+        if (action.path("remove") instanceof ObjectNode tombstone) {
+            // These members are optional, and deltalake cannot make its next checkpoint if a partition value here is
+            // NULL.
+            tombstone.put("extendedFileMetadata", false).remove(List.of("partitionValues", "size", "tags"));
+        }
         return action;
     }
 }

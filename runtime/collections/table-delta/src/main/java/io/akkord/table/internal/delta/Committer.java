@@ -172,10 +172,7 @@ public final class Committer {
                     .of(files)
                     .open(workspace, column -> mayReadAny || tokens.mayRead(column));
             if (!workspace
-                    .query(
-                            "SELECT 1 FROM (" + rows + ") WHERE (" + searched.sql()
-                                    + "\n) LIMIT 1",
-                            row -> true)
+                    .query("SELECT 1 FROM (" + rows + ") WHERE (" + searched.sql() + "\n) LIMIT 1", row -> true)
                     .isEmpty()) {
                 throw conflict("it has added rows that this write may have to replace");
             }

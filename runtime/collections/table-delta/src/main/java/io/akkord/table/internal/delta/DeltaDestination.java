@@ -30,8 +30,8 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
 
     @Override
     public Class<DeltaWrite> writeType() {
- return DeltaWrite.class;
-}
+        return DeltaWrite.class;
+    }
 
     @Override
     public Task<DeltaWrite> begin(List<DeltaWrite> earlier) {
@@ -67,14 +67,16 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
         }
         LoggedCommit own = LoggedCommit.read(version, log.commitFile(version), log);
         return own.resultOf(write.id()).isPresent()
-                && !(own.concernsAllRows() && LoggedCommit.after(version, log).stream().anyMatch(LoggedCommit::changesData));
+                && !(own.concernsAllRows()
+                        && LoggedCommit.after(version, log).stream().anyMatch(LoggedCommit::changesData));
     }
 
     /** Returns whether a vacuum since the start of a write may have deleted files that it reads, and it has not committed. */
     public static boolean wasVacuumed(DeltaWrite write) throws IOException {
         List<LoggedCommit> commits = LoggedCommit.after(write.version(), write.openLog());
         return commits.stream().anyMatch(commit -> commit.vacuumsWritesOf(write.time()))
-                && commits.stream().allMatch(commit -> commit.resultOf(write.id()).isEmpty());
+                && commits.stream()
+                        .allMatch(commit -> commit.resultOf(write.id()).isEmpty());
     }
 
     @Override

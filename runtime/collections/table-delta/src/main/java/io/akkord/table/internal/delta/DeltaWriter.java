@@ -1,9 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import java.nio.file.FileSystemException;
-import java.util.Objects;
-import java.util.function.BiFunction;
-import io.akkord.table.internal.lakewrite.FixedClock;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
@@ -14,6 +10,7 @@ import io.akkord.table.internal.delta.Change.Removal;
 import io.akkord.table.internal.job.Job;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
+import io.akkord.table.internal.lakewrite.FixedClock;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
@@ -24,15 +21,18 @@ import io.akkord.table.value.Names;
 import io.akkord.table.write.WriteOptions;
 import io.akkord.table.write.WriteOptions.Condition;
 import io.akkord.table.write.WriteOptions.Mode;
+import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,7 +50,9 @@ public final class DeltaWriter implements DeltaWrites {
             throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for Delta Lake");
         }
         return change(job, url, true, (runner, write) -> {
-Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(write.time()).applyTo(options.condition()) : options.condition();
+            Condition condition = options.mode() == Mode.REPLACE_WHERE
+                    ? new FixedClock(write.time()).applyTo(options.condition())
+                    : options.condition();
             DeltaWrite.Base base = base(
                     runner,
                     write,
@@ -79,9 +81,7 @@ Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(writ
                     switch (options.mode()) {
                         case CREATE, APPEND -> Removal.NONE;
                         case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
-                        case REPLACE_WHERE -> base.table().isEmpty()
-                                ? Removal.NONE
-                                : removal.where(condition);
+                        case REPLACE_WHERE -> base.table().isEmpty() ? Removal.NONE : removal.where(condition);
                         case MERGE -> removal.matching(options.keys(), added);
                     };
             Operation operation = options.mode() == Mode.MERGE ? Operation.MERGE : Operation.WRITE;
@@ -175,7 +175,8 @@ Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(writ
             DeltaWrite.Base base = base(runner, write, List.of());
             TableDefinition table = rewritable(write, base);
             new WriterFeatures(write.location(), table).requireRemoval(true);
-            Removal removal = new RowRemoval(runner, write, table).where(new FixedClock(write.time()).applyTo(condition));
+            Removal removal =
+                    new RowRemoval(runner, write, table).where(new FixedClock(write.time()).applyTo(condition));
             return commit(
                     runner,
                     new Change(
@@ -235,13 +236,22 @@ Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(writ
     }
 
     /** A forced vacuum can delete the files that a write is reading, which is a conflict and no fault of the write. */
-    private static DeltaCommit change(Runner job, String url, boolean mayCreate, BiFunction<Runner, DeltaWrite, DeltaCommit> body) {
+    private static DeltaCommit change(
+            Runner job, String url, boolean mayCreate, BiFunction<Runner, DeltaWrite, DeltaCommit> body) {
         return Job.write(job, destination(job, url, mayCreate), (runner, write) -> {
             try {
                 return body.apply(runner, write);
             } catch (TableException failure) {
-                if (lacksFile(failure) && runner.unnamed().compute(runner.labels().step("check"), Task.call(DeltaDestination::wasVacuumed, write).impure())) {
-                    throw new TableException(Committer.conflictIn(write.location()) + "a vacuum has deleted files that this write needs. Nothing was committed, so run the write again", failure);
+                if (lacksFile(failure)
+                        && runner.unnamed()
+                                .compute(
+                                        runner.labels().step("check"),
+                                        Task.call(DeltaDestination::wasVacuumed, write)
+                                                .impure())) {
+                    throw new TableException(
+                            Committer.conflictIn(write.location())
+                                    + "a vacuum has deleted files that this write needs. Nothing was committed, so run the write again",
+                            failure);
                 }
                 throw failure;
             }
@@ -250,7 +260,8 @@ Condition condition = options.mode() == Mode.REPLACE_WHERE ? new FixedClock(writ
 
     private static boolean lacksFile(TableException failure) {
         return String.valueOf(failure.getMessage()).contains("removed by a vacuum")
-                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(FileSystemException.class::isInstance);
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(FileSystemException.class::isInstance);
     }
 
     private static DeltaDestination destination(Runner runner, String url, boolean mayCreate) {

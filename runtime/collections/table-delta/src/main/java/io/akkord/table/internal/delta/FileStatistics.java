@@ -46,13 +46,15 @@ final class FileStatistics {
                 if (min.isPresent() && max.isPresent() && !"true".equals(known.get("has_nan"))) {
                     minima.putRawValue(column.name(), new RawValue(min.get()));
                     maxima.putRawValue(column.name(), new RawValue(max.get()));
-                } else if (!column.type().equals("BLOB") && nulls.path(column.name()).asLong() < rows) {
+                } else if (!column.type().equals("BLOB")
+                        && nulls.path(column.name()).asLong() < rows) {
                     isComplete = false;
                 }
             }
         }
         if (!isComplete) {
-            // deltalake takes a missing bound beside others for NULL, and then skips the file for every filter on that column.
+            // deltalake takes a missing bound beside others for NULL, and then skips the file for every filter on that
+            // column.
             json.remove(List.of("minValues", "maxValues"));
         }
         return json.toString();
@@ -72,7 +74,10 @@ final class FileStatistics {
             return Value.parse(type, text)
                     .map(time -> inMillis(LocalDateTime.ofInstant(time.asInstant(), ZoneOffset.UTC), isMax))
                     .filter(time -> time.getYear() > 0 && time.getYear() <= LAST_YEAR)
-                    .map(time -> quoted((time.getNano() % 1_000_000 == 0 ? MILLIS : DateTimeFormatter.ISO_LOCAL_DATE_TIME).format(time) + (Value.isInstant(type) ? "Z" : "")));
+                    .map(time ->
+                            quoted((time.getNano() % 1_000_000 == 0 ? MILLIS : DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+                                            .format(time)
+                                    + (Value.isInstant(type) ? "Z" : "")));
         }
         Optional<Value> value = Value.parse(type, text);
         if (type.equals("DATE")) {

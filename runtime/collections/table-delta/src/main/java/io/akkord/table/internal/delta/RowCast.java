@@ -147,7 +147,14 @@ final class RowCast {
                 ? cast
                 : unless(
                         value + " IS NOT NULL AND (" + fits + ") IS NOT TRUE",
-                        problem(path, type, value, from.text().equals(type) ? "replace it, for example with NULL" : "it has the type " + from + ", so cast or round it in the query, or change the type of the column with overwriteSchema()"),
+                        problem(
+                                path,
+                                type,
+                                value,
+                                from.text().equals(type)
+                                        ? "replace it, for example with NULL"
+                                        : "it has the type " + from
+                                                + ", so cast or round it in the query, or change the type of the column with overwriteSchema()"),
                         cast);
     }
 
@@ -180,7 +187,8 @@ final class RowCast {
         }
         String whole = "TRY_CAST(" + text + " AS HUGEINT)";
         return " AND CASE WHEN regexp_full_match(trim(" + text + "::VARCHAR), " + Sql.text(WHOLE) + ") THEN "
-                + fits(whole, "HUGEINT", to) + " ELSE " + fits("TRY_CAST(" + text + " AS DOUBLE)", "DOUBLE", to) + " END";
+                + fits(whole, "HUGEINT", to) + " ELSE " + fits("TRY_CAST(" + text + " AS DOUBLE)", "DOUBLE", to)
+                + " END";
     }
 
     /** The texts that the engine converts to a type without rounding them. */

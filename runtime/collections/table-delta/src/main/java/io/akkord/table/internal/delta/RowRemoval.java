@@ -188,6 +188,7 @@ final class RowRemoval {
     }
 
     private static Relation join(String sql, FileScan files, Relation source) {
-        return new Relation.Select(sql, Map.of(DeltaWriter.TARGET, new Relation.Scan(files), "source", source), List.of());
+        return new Relation.Select(
+                sql, Map.of(DeltaWriter.TARGET, new Relation.Scan(files), "source", source), List.of());
     }
 }

@@ -51,7 +51,7 @@ final class SchemaChange {
     TableDefinition definitionFor(List<Column> columns) {
         List<String> names = Names.of(columns);
         List<String> keys = partitionColumns().stream()
-.filter(key -> startsAfresh)
+                .filter(key -> startsAfresh)
                 .map(key -> names.get(Names.require(key, names, "the table of new rows")))
                 .toList();
         ObjectNode schema = startsAfresh ? struct() : former.orElseThrow().schemaJson();

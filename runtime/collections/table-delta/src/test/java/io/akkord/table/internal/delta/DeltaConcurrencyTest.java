@@ -174,17 +174,22 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
         fast(tables, 3, 1).append().delta(url());
 
         row(1, 1, second -> {
-            DeltaTable.forPath(second, url()).compact();
-            DeltaTable.forPath(second, url()).forceVacuum(Duration.ZERO);
-        }).merge("id").delta(url());
+                    DeltaTable.forPath(second, url()).compact();
+                    DeltaTable.forPath(second, url()).forceVacuum(Duration.ZERO);
+                })
+                .merge("id")
+                .delta(url());
 
         assertThat(rows(url())).containsExactly("[1, 1, slow]", "[2, 1, old]", "[3, 1, fast]");
     }
 
     @Test
     void aCommitFromAClockThatIsAheadDoesNotMakeAVacuumDeleteRecentFiles() throws IOException {
-        commit("{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}", metadata("", field("id", "long", 0)),
-                "{'commitInfo':{'timestamp':" + Instant.now().plus(Duration.ofDays(30)).toEpochMilli() + "}}");
+        commit(
+                "{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}",
+                metadata("", field("id", "long", 0)),
+                "{'commitInfo':{'timestamp':"
+                        + Instant.now().plus(Duration.ofDays(30)).toEpochMilli() + "}}");
         Files.createFile(folder.resolve("uncommitted.parquet"));
 
         assertThat(DeltaTable.forPath(tables, url()).vacuum()).isZero();

@@ -1,9 +1,9 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.api.GraphId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.GraphId;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.testkit.MockS3;
@@ -404,20 +404,24 @@ class DeltaWritesTest extends WithDeltaTable {
         DeltaTable table = DeltaTable.forPath(tables, url());
 
         writing("SELECT 2 AS n, now() AS paid")
-                .replaceWhere("paid = current_timestamp AND paid::DATE = current_date AND paid::TIMESTAMP::TIME = localtime")
+                .replaceWhere(
+                        "paid = current_timestamp AND paid::DATE = current_date AND paid::TIMESTAMP::TIME = localtime")
                 .delta(url());
 
         assertThat(table.delete("paid < now() - INTERVAL 1 DAY").rowsRemoved()).isEqualTo(1);
         assertThatThrownBy(() -> table.delete("random() < 0.5")).hasMessageContaining("cannot call random()");
         assertThatThrownBy(() -> table.delete("n IN (SELECT n FROM target)")).hasMessageContaining("target");
-        assertThat(rows(url(), "SELECT n, paid BETWEEN now() - INTERVAL 1 HOUR AND now() FROM {0}")).containsExactly("[2, true]");
+        assertThat(rows(url(), "SELECT n, paid BETWEEN now() - INTERVAL 1 HOUR AND now() FROM {0}"))
+                .containsExactly("[2, true]");
     }
 
     @Test
     void aCopyKeepsThePartitionValueOfAnInstantWithoutAnOffset() throws Exception {
         String partition = "'partitionValues':{'hour':'2026-01-01 10:00:00'}";
-        commit("{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}",
-                metadata("", field("n", "long", 0), field("hour", "timestamp", 1)).replace("'partitionColumns':[]", "'partitionColumns':['hour']"),
+        commit(
+                "{'protocol':{'minReaderVersion':1,'minWriterVersion':2}}",
+                metadata("", field("n", "long", 0), field("hour", "timestamp", 1))
+                        .replace("'partitionColumns':[]", "'partitionColumns':['hour']"),
                 add("a.parquet", "FROM range(2) t(n)", "").replace("'partitionValues':{}", partition),
                 add("b.parquet", "FROM range(2, 4) t(n)", "").replace("'partitionValues':{}", partition));
         DeltaTable table = DeltaTable.forPath(tables, url());
@@ -428,7 +432,9 @@ class DeltaWritesTest extends WithDeltaTable {
         for (int version = 1; version <= 2; version++) {
             assertThat(Files.readAllLines(folder.resolve("_delta_log/%020d.json".formatted(version))))
                     .filteredOn(action -> action.startsWith("{\"add\""))
-                    .singleElement().asString().contains(partition.replace('\'', '"'));
+                    .singleElement()
+                    .asString()
+                    .contains(partition.replace('\'', '"'));
         }
         assertThat(rows(url(), "SELECT count(*), max(hour) FROM {0}")).containsExactly("[3, 2026-01-01T10:00:00Z]");
     }
@@ -447,7 +453,11 @@ class DeltaWritesTest extends WithDeltaTable {
     void aJobWhoseFirstAttemptHasExpiredIsNotRunAgain() {
         Table late = tables.sql("SELECT error('late')::INTEGER AS n").named("job");
         assertThatThrownBy(() -> late.write().append().delta(url())).hasMessageContaining("late");
-        TableWriter job = tables.sql("SELECT 1 AS n").named("job").rerunIfChanged().write().append();
+        TableWriter job = tables.sql("SELECT 1 AS n")
+                .named("job")
+                .rerunIfChanged()
+                .write()
+                .append();
         job.delta(url());
 
         session.delete(GraphId.of("job.folder"));
@@ -460,7 +470,8 @@ class DeltaWritesTest extends WithDeltaTable {
     void aFinishedJobRunsAgainIfItsSourceWasRecreatedOrAnotherWriterHasChangedWhatItOverwrites() throws IOException {
         String source = url() + "/source";
         String target = url() + "/target";
-        TableWriter job = tables.delta(source).named("job").rerunIfChanged().write().overwrite();
+        TableWriter job =
+                tables.delta(source).named("job").rerunIfChanged().write().overwrite();
         writing("SELECT 1 AS n").delta(source);
         job.delta(target);
 
@@ -485,7 +496,8 @@ class DeltaWritesTest extends WithDeltaTable {
                     "delete from 'URL' where small(id) or id in (select id from erased) -- by request",
                     "delete from 'URL' where id not in (from erased) or id in (from erased where false)",
                     "delete from 'URL' where id = (select max(id) - 1 from 'URL')")) {
-                if (sql.execute(statement.replace("URL", url()), List.of()) instanceof StatementResult.ToCommit commit) {
+                if (sql.execute(statement.replace("URL", url()), List.of())
+                        instanceof StatementResult.ToCommit commit) {
                     assertThat(commit.change().get()).contains("version");
                 }
             }
@@ -497,12 +509,21 @@ class DeltaWritesTest extends WithDeltaTable {
 
     @Test
     void aFileHasBoundsForAllItsColumnsOrForNone() throws IOException {
-        writing("SELECT 1.5::DOUBLE AS x, true AS flag, TIMESTAMPTZ '9999-12-31 23:59:59.999999+00' AS until").delta(url());
+        writing("SELECT 1.5::DOUBLE AS x, true AS flag, TIMESTAMPTZ '9999-12-31 23:59:59.999999+00' AS until")
+                .delta(url());
         writing("SELECT unnest([1, 'nan'::DOUBLE]) AS x, true AS flag").append().delta(url());
 
-        assertThat(folder.resolve("_delta_log/%020d.json".formatted(0))).content().contains("9999-12-31T23:59:59.999999Z", "flag\\\":true");
-        assertThat(folder.resolve("_delta_log/%020d.json".formatted(1))).content().contains("nullCount").doesNotContain("minValues", "maxValues");
-        assertThat(rows(url(), "SELECT count(*) FROM {0} WHERE until > TIMESTAMPTZ '9999-12-31 23:59:59.9995+00' AND flag")).containsExactly("[1]");
- assertThat(tables.delta(url()).where("x > 5").count()).isEqualTo(1);
+        assertThat(folder.resolve("_delta_log/%020d.json".formatted(0)))
+                .content()
+                .contains("9999-12-31T23:59:59.999999Z", "flag\\\":true");
+        assertThat(folder.resolve("_delta_log/%020d.json".formatted(1)))
+                .content()
+                .contains("nullCount")
+                .doesNotContain("minValues", "maxValues");
+        assertThat(rows(
+                        url(),
+                        "SELECT count(*) FROM {0} WHERE until > TIMESTAMPTZ '9999-12-31 23:59:59.9995+00' AND flag"))
+                .containsExactly("[1]");
+        assertThat(tables.delta(url()).where("x > 5").count()).isEqualTo(1);
     }
 }

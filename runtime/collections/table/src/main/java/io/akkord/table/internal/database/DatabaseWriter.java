@@ -87,8 +87,8 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
 
     @Override
     public Class<DatabaseWrite> writeType() {
- return DatabaseWrite.class;
-}
+        return DatabaseWrite.class;
+    }
 
     @Override
     public Task<DatabaseWrite> begin(List<DatabaseWrite> earlier) {

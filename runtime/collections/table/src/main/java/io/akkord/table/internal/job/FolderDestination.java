@@ -19,8 +19,8 @@ public record FolderDestination(String url, boolean overwrites) implements Desti
 
     @Override
     public Class<OutputFolder> writeType() {
- return OutputFolder.class;
-}
+        return OutputFolder.class;
+    }
 
     @Override
     public Task<OutputFolder> begin(List<OutputFolder> earlier) {

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.job;
 
-import java.util.stream.Stream;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.storage.StoredFile;
@@ -20,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +97,10 @@ final class Inputs {
                 .toList();
         if (source instanceof LakeTableSource) {
             // A table that was deleted and created again repeats its version numbers, but not the names of its files.
-            return Stream.concat(Stream.of(use.listing().facts().label()), files.stream().map(StoredFile::url).sorted()).toList();
+            return Stream.concat(
+                            Stream.of(use.listing().facts().label()),
+                            files.stream().map(StoredFile::url).sorted())
+                    .toList();
         } else if (files.isEmpty()) {
             return List.of(values.stream().map(String::valueOf).collect(Collectors.joining("\n")));
         }

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.job;
 
-import io.akkord.table.query.Notices;
 import io.akkord.api.AkkordException;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphRejectedException;
@@ -8,6 +7,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
+import io.akkord.table.query.Notices;
 import io.akkord.table.query.Runner;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
@@ -229,7 +229,8 @@ public final class Job<R> {
 
     /** A program that only wanted to silence the guesses about its files must still see this. */
     private void warn(String problem, String option) {
-        String warning = "the job \"" + runner.name().orElseThrow() + "\" returns the result of an earlier run, but " + problem + "; to run it again, use a new name" + option;
+        String warning = "the job \"" + runner.name().orElseThrow() + "\" returns the result of an earlier run, but "
+                + problem + "; to run it again, use a new name" + option;
         runner.notices().warn(warning);
         if (!(runner.notices() instanceof Notices.Logged)) {
             new Notices.Logged().warn(warning);

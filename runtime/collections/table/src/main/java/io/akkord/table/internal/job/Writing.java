@@ -61,7 +61,9 @@ final class Writing<W, R> implements Action<R> {
             requireRemembered(each, hasBegun);
             Optional<Object> id = graphs.result(each.name() + "." + Attempt.BEGIN);
             hasBegun |= id.isPresent();
-            id.filter(destination.writeType()::isInstance).ifPresent(own -> writes.add(new Write<>(each, destination.writeType().cast(own))));
+            id.filter(destination.writeType()::isInstance)
+                    .ifPresent(own ->
+                            writes.add(new Write<>(each, destination.writeType().cast(own))));
         }
         if (!attempt.earlier().isEmpty()) {
             requireRemembered(attempt, hasBegun);
@@ -71,8 +73,9 @@ final class Writing<W, R> implements Action<R> {
     /** The graphs of the first attempt expire before the others, and its write may be the one that has committed. */
     private void requireRemembered(Attempt attempt, boolean knowsEarlierWrite) {
         if (!knowsEarlierWrite && graphs.state(attempt.name() + "." + EARLIER) != NamedGraphs.State.ABSENT) {
-            throw new TableException("the first attempt of this job has expired or was deleted, so it is unknown whether it has committed to "
-                    + destination.label() + "; check the output, and use a new name to write it again");
+            throw new TableException(
+                    "the first attempt of this job has expired or was deleted, so it is unknown whether it has committed to "
+                            + destination.label() + "; check the output, and use a new name to write it again");
         }
     }
 

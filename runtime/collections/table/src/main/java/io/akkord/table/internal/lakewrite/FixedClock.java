@@ -18,10 +18,13 @@ public record FixedClock(long millis) implements Binding {
         SqlTokens tokens = new SqlTokens(condition.sql());
         for (String function : RANDOM) {
             if (tokens.mayCall(function)) {
-                throw new TableException("A condition that selects the rows to remove cannot call " + function + "(); use a hash of their key instead");
+                throw new TableException("A condition that selects the rows to remove cannot call " + function
+                        + "(); use a hash of their key instead");
             }
         }
-        return new Condition(condition.sql(), Stream.concat(condition.bindings().stream(), Stream.of(this)).toList());
+        return new Condition(
+                condition.sql(),
+                Stream.concat(condition.bindings().stream(), Stream.of(this)).toList());
     }
 
     @Override

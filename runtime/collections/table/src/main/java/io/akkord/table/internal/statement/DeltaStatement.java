@@ -218,7 +218,9 @@ final class DeltaStatement {
         List<@Nullable Object> all = new ArrayList<>(values);
         String closed = withoutSubqueries(new SqlTokens(condition), all);
         List<Integer> used = SqlScript.placeholders(closed);
-        return use.apply(SqlScript.replace(closed, number -> "{" + used.indexOf(number) + "}"), used.stream().map(all::get).toArray());
+        return use.apply(
+                SqlScript.replace(closed, number -> "{" + used.indexOf(number) + "}"),
+                used.stream().map(all::get).toArray());
     }
 
     /** Several queries of a write evaluate its condition, so each subquery runs once and is replaced by a list of its values. */
@@ -229,7 +231,10 @@ final class DeltaStatement {
         while (next < condition.size()) {
             if (condition.is(next, "(") && condition.is(next + 1, "select", "from", "with")) {
                 int end = condition.after(next);
-                text.append(condition.text(copied, next)).append("\n(SELECT unnest({").append(arguments.size()).append("})) ");
+                text.append(condition.text(copied, next))
+                        .append("\n(SELECT unnest({")
+                        .append(arguments.size())
+                        .append("})) ");
                 arguments.add(valuesOf(condition.text(next + 1, end - 1)));
                 copied = end;
                 next = end;
@@ -243,7 +248,8 @@ final class DeltaStatement {
     private List<@Nullable Object> valuesOf(String subquery) {
         Table rows = query.apply(subquery);
         if (rows.columns().size() != 1) {
-            throw new TableException("a subquery in the condition of a change must have one column, but has " + rows.columns());
+            throw new TableException(
+                    "a subquery in the condition of a change must have one column, but has " + rows.columns());
         }
         List<@Nullable Object> found = new ArrayList<>();
         rows.rows().forEach(row -> found.add(row.get(0)));

@@ -118,8 +118,9 @@ public final class SqlSession implements AutoCloseable {
     public StatementResult execute(String statement, List<@Nullable Object> values) {
         Matcher parts = CREATE.matcher(SqlTokens.withoutComments(statement));
         if (DeltaStatement.isOne(statement)) {
-            return new StatementResult.ToCommit(() ->
-                    new DeltaStatement(statement, values, catalog.withMacrosOf(statement), sql -> query(sql, values)).run());
+            return new StatementResult.ToCommit(() -> new DeltaStatement(
+                            statement, values, catalog.withMacrosOf(statement), sql -> query(sql, values))
+                    .run());
         } else if (parts.matches()) {
             create(parts, values);
         } else if (parts.usePattern(DROP).matches()) {
