@@ -24,7 +24,9 @@ def change(table: str, operation: str, source: str, condition: str, keys: str) -
         DeltaTable(table).delete(condition)
     elif operation == "COMPACT":
         DeltaTable(table).optimize.compact()
-        DeltaTable(table).create_checkpoint()
+        # A checkpoint of deltalake 1.5 is not valid Parquet if a removed file has a NULL partition value.
+        if "city" not in keys:
+            DeltaTable(table).create_checkpoint()
     else:
         raise ValueError(operation)
 

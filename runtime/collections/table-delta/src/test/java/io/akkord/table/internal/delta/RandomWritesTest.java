@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Akkord and deltalake change tables in turn, while plain DuckDB applies the same changes to a table of its own. */
 class RandomWritesTest extends WithDeltaTable {
     private static final int STEPS = 12;
+    private static final int BATCH = 20;
     private static final List<String> PARTITIONS = List.of("", "day", "city,day", "city");
     private static final List<String> CONDITIONS = List.of(
             "day = DATE '2026-01-02'",
@@ -82,6 +83,11 @@ class RandomWritesTest extends WithDeltaTable {
         /** Makes a change, or adds it to those that deltalake is to make. */
         void step(int step, Workspace oracle, List<String> foreign) throws SQLException {
             Operation operation = step == 0 ? Operation.APPEND : Operation.values()[random.nextInt(11) / 2];
+            if (operation == Operation.MERGE && step % 2 != firstTurn && keys.contains("city")) {
+                // A merge of deltalake 1.5 keeps the old files whose paths have escapes, also those that it has written
+                // itself.
+                operation = Operation.REPLACE;
+            }
             String condition = CONDITIONS.get(random.nextInt(CONDITIONS.size()));
             if (operation == Operation.APPEND && step > 0 && !isWide && random.nextBoolean()) {
                 isWide = true;
@@ -157,15 +163,22 @@ class RandomWritesTest extends WithDeltaTable {
 
     @Test
     void bothLibrariesReadTheRightRowsAtEveryVersion() throws Exception {
-        run(2);
+        run(1, 2);
     }
 
     @Test
     @Tag("release")
-    void twoHundredSequencesAreReadRightAndSparkReadsEveryNinth() throws Exception {
-        List<Sequence> sample = run(Integer.getInteger("delta.sequences", 200)).stream()
-                .filter(sequence -> sequence.seed % 9 == 1)
-                .toList();
+    void twoHundredSequencesAreReadRightAndSparkReadsTheFirstTwenty() throws Exception {
+        int last = Integer.getInteger("delta.last", 200);
+        for (int first = Integer.getInteger("delta.first", 1); first <= last; first += BATCH) {
+            List<Sequence> batch = run(first, Math.min(last, first + BATCH - 1));
+            if (first == 1) {
+                checkWithSpark(batch);
+            }
+        }
+    }
+
+    private static void checkWithSpark(List<Sequence> sample) throws Exception {
         String jars = String.join(File.pathSeparator, Jars.of("io.delta:delta-spark_2.13:4.0.0"));
 
         new PythonScript("AKKORD_SPARK", Assumptions::abort)
@@ -183,9 +196,10 @@ class RandomWritesTest extends WithDeltaTable {
         }
     }
 
-    private List<Sequence> run(int count) throws Exception {
-        List<Sequence> sequences =
-                LongStream.rangeClosed(1, count).mapToObj(Sequence::new).toList();
+    private List<Sequence> run(int firstSeed, int lastSeed) throws Exception {
+        List<Sequence> sequences = LongStream.rangeClosed(firstSeed, lastSeed)
+                .mapToObj(Sequence::new)
+                .toList();
         try (Workspace oracle = Workspace.open()) {
             for (int step = 0; step < STEPS; step++) {
                 List<String> foreign = new ArrayList<>();
