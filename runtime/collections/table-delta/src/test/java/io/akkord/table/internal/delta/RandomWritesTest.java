@@ -89,6 +89,10 @@ class RandomWritesTest extends WithDeltaTable {
                 operation = Operation.REPLACE;
             }
             String condition = CONDITIONS.get(random.nextInt(CONDITIONS.size()));
+            if (step % 2 != firstTurn && condition.startsWith("amount")) {
+                // deltalake rounds the statistics of wide decimals, and then skips its own files wrongly.
+                condition = "id > 23";
+            }
             if (operation == Operation.APPEND && step > 0 && !isWide && random.nextBoolean()) {
                 isWide = true;
                 oracle.execute("ALTER TABLE " + model + " ADD COLUMN extra VARCHAR");
