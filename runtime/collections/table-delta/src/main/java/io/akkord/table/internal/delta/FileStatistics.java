@@ -75,7 +75,7 @@ final class FileStatistics {
                     .map(time -> inMillis(LocalDateTime.ofInstant(time.asInstant(), ZoneOffset.UTC), isMax))
                     .filter(time -> time.getYear() > 0 && time.getYear() <= LAST_YEAR)
                     .map(time ->
-                            quoted((time.getNano() % 1_000_000 == 0 ? MILLIS : DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+                            quoted((time.equals(inMillis(time, false)) ? MILLIS : DateTimeFormatter.ISO_LOCAL_DATE_TIME)
                                             .format(time)
                                     + (Value.isInstant(type) ? "Z" : "")));
         }
