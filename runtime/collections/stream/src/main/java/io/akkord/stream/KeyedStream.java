@@ -114,6 +114,7 @@ public final class KeyedStream<K, T> {
      * @param value extracts the non-null value to aggregate from a record
      * @param reduce combines two values; must be associative and commutative, and must not return null
      * @return a stream with one result per key and non-empty window
+     * @throws IllegalStateException if the records are themselves the results of a window that is emitted several times
      * @see StreamOptions#withMaxOutOfOrderness
      * @see StreamOptions#withMaxWatermarkLag
      */
@@ -130,7 +131,8 @@ public final class KeyedStream<K, T> {
      * @param value extracts the non-null value to aggregate from a record
      * @param reduce combines two values; must be associative and commutative, and must not return null
      * @return a stream in which the results of each window follow each other from the oldest to the newest
-     * @throws IllegalStateException if the windows are session windows
+     * @throws IllegalStateException if the windows are session windows, or if the records are themselves the results of
+     *     a window that is emitted several times
      * @see Windows#withEarlyResults
      * @see Windows#withAllowedLateness
      */
@@ -151,6 +153,7 @@ public final class KeyedStream<K, T> {
      * @param reduce combines the previous aggregate with a value, and must not return null
      * @return a stream of key and aggregate pairs, each with the event time of the record that caused the update
      * @throws IllegalArgumentException if the expiry is not a whole number of milliseconds between 1 ms and 100 years
+     * @throws IllegalStateException if the records are the results of a window that is emitted several times
      */
     public <V> RecordStream<Pair<K, V>> reduce(
             Duration expiry, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
@@ -300,9 +303,16 @@ public final class KeyedStream<K, T> {
     }
 
     private <R> RecordStream<R> through(Operation1<? super T, ?> value, KeyedOperator operator) {
+        List<Head.Input> inputs = records.inputs(0, key, value);
+        if (inputs.stream().anyMatch(input -> input.branch().repeatsResults())) {
+            throw new IllegalStateException(
+                    "an aggregation cannot follow a window with early results or an allowed lateness,"
+                            + " because it would count the same records several times; aggregate the original records instead,"
+                            + " or pass the results through a process function that emits only what has changed");
+        }
         DeclaredTypes declared = DeclaredTypes.NONE.plus(
                 0, Signature.of(key).result(), Signature.of(value).result());
-        return records.from(new Head.Operate(records.inputs(0, key, value), ordered(operator), stateName, declared));
+        return records.from(new Head.Operate(inputs, ordered(operator), stateName, declared));
     }
 
     private <R> RecordStream<R> whole(KeyedOperator operator, List<KeyedStream<K, ?>> sides) {

@@ -26,31 +26,40 @@ import java.util.Optional;
  *     .withAllowedLateness(Duration.ofHours(6));
  * }</pre>
  */
-public final class Windows {
+public sealed class Windows {
 
     /** A single record causes a result for each of its windows. */
     private static final int MOST_OVERLAPPING = 1_000;
 
     private final long sizeMillis;
     private final long slideMillis;
-    private final Optional<String> zone;
-    private final long latenessMillis;
-    private final long earlyMillis;
 
     private Windows(long sizeMillis, long slideMillis) {
         this.sizeMillis = sizeMillis;
         this.slideMillis = slideMillis;
-        this.zone = Optional.empty();
-        this.latenessMillis = 0;
-        this.earlyMillis = 0;
     }
 
-    private Windows(Windows lengths, Optional<String> zone, long latenessMillis, long earlyMillis) {
-        this.sizeMillis = lengths.sizeMillis;
-        this.slideMillis = lengths.slideMillis;
-        this.zone = zone;
-        this.latenessMillis = latenessMillis;
-        this.earlyMillis = earlyMillis;
+    record Options(Optional<String> zone, long latenessMillis, long earlyMillis) {
+        static final Options NONE = new Options(Optional.empty(), 0, 0);
+    }
+
+    /** The options are in a subclass, so that a value without them keeps the stored form of release 0.3. */
+    private static final class WithOptions extends Windows {
+        private final Options options;
+
+        WithOptions(Windows lengths, Options options) {
+            super(lengths.sizeMillis, lengths.slideMillis);
+            this.options = options;
+        }
+
+        @Override
+        Options options() {
+            return options;
+        }
+    }
+
+    Options options() {
+        return Options.NONE;
     }
 
     /**
@@ -119,7 +128,9 @@ public final class Windows {
      */
     public Windows withAllowedLateness(Duration lateness) {
         requireFixed("allowed lateness");
-        return new Windows(this, zone, Millis.of("the allowed lateness", lateness, 0), earlyMillis);
+        long millis = Millis.of("the allowed lateness", lateness, 0);
+        return new WithOptions(
+                this, new Options(options().zone(), millis, options().earlyMillis()));
     }
 
     /**
@@ -136,7 +147,8 @@ public final class Windows {
      */
     public Windows withEarlyResults(Duration interval) {
         requireFixed("early results");
-        return new Windows(this, zone, latenessMillis, Millis.of("the interval of early results", interval, 1));
+        long millis = Millis.of("the interval of early results", interval, 1);
+        return new WithOptions(this, new Options(options().zone(), options().latenessMillis(), millis));
     }
 
     /**
@@ -157,7 +169,12 @@ public final class Windows {
             throw new IllegalStateException("windows in a time zone must last and slide by whole days, but these last "
                     + sizeMillis + " ms and slide by " + slideMillis + " ms");
         }
-        return new Windows(this, Optional.of(zone.getId()), latenessMillis, earlyMillis);
+        return new WithOptions(
+                this,
+                new Options(
+                        Optional.of(zone.getId()),
+                        options().latenessMillis(),
+                        options().earlyMillis()));
     }
 
     private void requireFixed(String option) {
@@ -177,8 +194,15 @@ public final class Windows {
             return new SessionWindows(sizeMillis, reduce);
         }
         FixedWindows plain = new FixedWindows(sizeMillis, slideMillis, reduce);
-        return zone.isEmpty() && latenessMillis == 0 && earlyMillis == 0 && !hasTiming
+        Options options = options();
+        return options.equals(Options.NONE) && !hasTiming
                 ? plain
-                : new PanedWindows(plain, zone, latenessMillis, earlyMillis, hasTiming, Watermark.NO_TIME);
+                : new PanedWindows(
+                        plain,
+                        options.zone(),
+                        options.latenessMillis(),
+                        options.earlyMillis(),
+                        hasTiming,
+                        Watermark.NO_TIME);
     }
 }

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.value.SetAside;
+import io.akkord.stream.value.Window;
 import io.akkord.stream.value.WindowResult;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Windows that are emitted before and after they close. */
@@ -146,6 +150,46 @@ public class WindowUpdatesTest extends StreamFixture {
 
         assertThat(sink.records()).containsExactly("EARLY 0 1", "ON_TIME 0 3", "LATE 0 13");
         assertThat(unsorted.records()).containsExactly("EARLY 0 1", "ON_TIME 0 3", "LATE 0 13", "EARLY 60 4");
+    }
+
+    @Test
+    void anAggregationOfRepeatedResultsIsRefused() {
+        Duration day = Duration.ofDays(1);
+        for (Windows windows : List.of(KEPT, MINUTES.withEarlyResults(Duration.ofSeconds(1)))) {
+            KeyedStream<String, String> shown =
+                    sums(windows).union(sums(MINUTES)).keyBy(text -> text);
+            KeyedStream<String, Pair<Click, String>> joined =
+                    clicks(feed).keyBy(Click::user).join(shown, day).keyBy(pair -> "all");
+
+            assertThat(List.<Runnable>of(
+                            () -> shown.reduce(Windows.tumbling(day), text -> 1L, Long::sum),
+                            () -> shown.reduceWithTiming(MINUTES, text -> 1L, Long::sum),
+                            () -> shown.reduce(day, text -> 1L, Long::sum),
+                            () -> joined.reduce(Windows.sessions(day), pair -> 1L, Long::sum)))
+                    .allSatisfy(program -> assertThatThrownBy(program::run).hasMessageContaining("several times"));
+        }
+    }
+
+    @Test
+    void theDifferencesOfRepeatedResultsCanBeAggregated() {
+        feed.add(0, at(1, 1), at(61, 2), at(3, 10));
+        RecordStream<Long> hours = results(KEPT)
+                .keyBy(WindowResult::start)
+                .<Long, Long>mapWithState(
+                        Duration.ofDays(1), (last, each) -> new Pair<>(each.value(), each.value() - last.orElse(0L)))
+                .keyBy(difference -> "all")
+                .<Long>reduce(Windows.tumbling(Duration.ofHours(1)), difference -> difference, Long::sum)
+                .map(Window::value);
+
+        assertThat(all(hours, TO_THE_END)).containsExactly(13L);
+    }
+
+    @Test
+    void windowsWithoutOptionsKeepTheFieldsThatAReleaseHasStored() {
+        assertThat(MINUTES.getClass().getDeclaredFields())
+                .filteredOn(field -> !Modifier.isStatic(field.getModifiers()))
+                .extracting(Field::getName)
+                .containsExactlyInAnyOrder("sizeMillis", "slideMillis");
     }
 
     @Test

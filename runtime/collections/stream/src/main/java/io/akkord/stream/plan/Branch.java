@@ -10,6 +10,13 @@ public record Branch(Head head, List<Step> steps) {
         return new Branch(head, Stream.concat(steps.stream(), Stream.of(step)).toList());
     }
 
+    /** Whether it can carry several results of one window, of which each replaces the earlier ones. */
+    public boolean repeatsResults() {
+        return head instanceof Head.Operate keyed
+                && keyed.operator().repeatsResults(keyed.inputs().stream().anyMatch(input -> input.branch()
+                        .repeatsResults()));
+    }
+
     /** The names of those that its steps look into. */
     public List<String> tables() {
         return steps.stream()

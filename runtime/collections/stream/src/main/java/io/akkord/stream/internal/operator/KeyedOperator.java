@@ -133,6 +133,15 @@ public sealed interface KeyedOperator
     /** Whether its timers produce results, so that they have to fire when the stream ends. */
     boolean emitsOnTimers();
 
+    /**
+     * Whether it can emit several results for the same records, of which each replaces the earlier ones.
+     *
+     * @param hasRepeatingInput whether that is so for one of its inputs
+     */
+    default boolean repeatsResults(boolean hasRepeatingInput) {
+        return false;
+    }
+
     /** The operator that sends the records if the cluster has version 4. */
     default KeyedOperator atVersion4() {
         return this;

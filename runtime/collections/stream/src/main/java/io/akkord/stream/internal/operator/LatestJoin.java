@@ -19,6 +19,11 @@ public record LatestJoin(long expiryMillis) implements KeyedOperator {
     }
 
     @Override
+    public boolean repeatsResults(boolean hasRepeatingInput) {
+        return hasRepeatingInput;
+    }
+
+    @Override
     public Release release() {
         return Release.AT_WATERMARK_OR_IDLE;
     }

@@ -57,6 +57,11 @@ public record PanedWindows(
     }
 
     @Override
+    public boolean repeatsResults(boolean hasRepeatingInput) {
+        return latenessMillis > 0 || earlyMillis > 0;
+    }
+
+    @Override
     public long firstWindowEnd(long time) {
         WindowGrid grid = grid();
         return grid.end(grid.firstOpen(time)) + latenessMillis;

@@ -39,6 +39,11 @@ public record TimeJoin(long withinMillis, int outerSides) implements KeyedOperat
     }
 
     @Override
+    public boolean repeatsResults(boolean hasRepeatingInput) {
+        return hasRepeatingInput;
+    }
+
+    @Override
     public Release release() {
         return outerSides == 0 ? Release.AT_ONCE : Release.AT_WATERMARK_OR_IDLE;
     }
