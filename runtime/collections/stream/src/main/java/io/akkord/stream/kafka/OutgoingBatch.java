@@ -137,6 +137,11 @@ final class OutgoingBatch<T> {
                         .filter(time -> time.toEpochMilli() >= earliest && time.toEpochMilli() <= latest);
     }
 
+    /** Event times before this one give way to the time of writing. */
+    void avoidEventTimesBefore(long millis) {
+        earliest = Math.max(earliest, millis);
+    }
+
     /** No encoded record has an earlier timestamp. */
     Instant earliestTimestamp() {
         return IntStream.range(first, size())

@@ -1,5 +1,6 @@
 package io.akkord.stream.kafka;
 
+import io.akkord.stream.internal.sink.LostBatchesException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,18 @@ record SinkMemo(String topicId, Instant time, List<Long> ends) {
 
     long end(String presentTopicId, int partition) {
         return topicId.equals(presentTopicId) && partition < ends.size() ? ends.get(partition) : 0;
+    }
+
+    /** Throws if a partition has been truncated since. The counter cannot show that, because it is in another topic. */
+    void requireKept(String presentTopicId, Map<Integer, Long> presentEnds) {
+        presentEnds.forEach((partition, present) -> {
+            // The last offset is that of a commit marker, which the brokers write a little later.
+            long written = end(presentTopicId, partition) - 1;
+            if (present < written) {
+                throw new LostBatchesException("partition " + partition + " had reached the offset " + written
+                        + ", but now ends at " + present);
+            }
+        });
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.akkord.stream.kafka;
 
 import io.akkord.stream.client.SettingsFile;
-import io.akkord.stream.internal.StreamLog;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -11,7 +10,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the producer and the topic are certain to refuse. A limit that the brokers do not reveal is assumed not to exist.
+ * What the producer and the topic are certain to refuse, and what the topic would soon delete. A limit that the brokers do not
+ * reveal is assumed not to exist, apart from the retention, which is assumed to be Kafka's default.
  *
  * @param producer the content of the settings file
  * @param topic the settings of the topic, which include those that it inherits from the brokers
@@ -23,6 +23,10 @@ record TopicLimits(Properties producer, Map<String, String> topic) {
 
     private static final int REQUEST_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 32 << 20;
+    private static final long DEFAULT_RETENTION_MILLIS = Duration.ofDays(7).toMillis();
+
+    /** Consumers get at least this time to read a record, or half of the retention if that is shorter. */
+    private static final long READING_MILLIS = Duration.ofDays(1).toMillis();
 
     static TopicLimits read(Brokers brokers, String topic) throws IOException {
         return new TopicLimits(SettingsFile.read(brokers.settingsFile()), TopicAdmin.use(brokers, topic, admin -> {
@@ -70,23 +74,17 @@ record TopicLimits(Properties producer, Map<String, String> topic) {
         }
     }
 
-    /** Returns whether the topic may delete a record with this timestamp as soon as it is written. */
-    boolean warnIfExpired(String name, Instant timestamp) {
-        long retention = number(topic.get("retention.ms"), -1);
-        boolean hasExpired = retention >= 0
+    /** The earliest timestamp that leaves consumers the time to read a record before the retention deletes it. */
+    long earliestKept(long now) {
+        long retention = number(topic.get("retention.ms"), DEFAULT_RETENTION_MILLIS);
+        boolean expires = retention >= 0
                 && policy().contains("delete")
-                && "CreateTime".equals(topic.get("message.timestamp.type"))
-                && System.currentTimeMillis() - timestamp.toEpochMilli() > retention;
-        if (hasExpired) {
-            StreamLog.warn("A stream writes records with the timestamp " + timestamp + " to the topic " + name
-                    + ", whose retention.ms lets Kafka delete them at once. Raise the retention, or set the topic's"
-                    + " message.timestamp.type to LogAppendTime.");
-        }
-        return hasExpired;
+                && !"LogAppendTime".equals(topic.get("message.timestamp.type"));
+        return expires ? Math.max(0, now - retention + Math.min(READING_MILLIS, retention / 2)) : 0;
     }
 
     private String policy() {
-        return topic.getOrDefault("cleanup.policy", "");
+        return topic.getOrDefault("cleanup.policy", "delete");
     }
 
     /** The producer itself refuses a setting that is not a number. */

@@ -3,9 +3,11 @@ package io.akkord.stream.kafka;
 import io.akkord.stream.client.SettingsFile;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.sink.LostBatchesException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -34,6 +36,9 @@ final class Transactions implements AutoCloseable {
         }
     }
 
+    /** While event times are too old for a topic, its settings are read again after this time. */
+    private static final Duration LIMITS_AGE = Duration.ofSeconds(10);
+
     private final Brokers brokers;
     private final String id;
     private final TopicPartition place;
@@ -44,6 +49,7 @@ final class Transactions implements AutoCloseable {
     private String topicId = "";
     private String lastGivenMemo = "";
     private Counter counter = Counter.before(0);
+    private long nextLimitsMillis;
     private boolean hasWarned;
 
     Transactions(Brokers brokers, String topic, String id) throws IOException {
@@ -95,7 +101,7 @@ final class Transactions implements AutoCloseable {
         } catch (RejectedRecordsException byFormerLimits) {
             encodeWithPresentLimits(batch, position);
         }
-        hasWarned = hasWarned || limits.warnIfExpired(place.topic(), batch.earliestTimestamp());
+        avoidExpiry(batch);
         while (counter.batches() <= number) {
             try {
                 counter = producer.commit(batch, position, owner);
@@ -113,6 +119,27 @@ final class Transactions implements AutoCloseable {
                         + batch.size() + " records of a batch are written so far, because the brokers "
                         + (producer.throttleMillis() > 0 ? throttling() : "are slow"));
             }
+        }
+    }
+
+    /** Kafka measures retention by timestamps, so it would delete a backfill that kept its event times. */
+    private void avoidExpiry(OutgoingBatch<?> batch) throws IOException {
+        long now = System.currentTimeMillis();
+        Instant oldest = batch.earliestTimestamp();
+        if (oldest.toEpochMilli() < limits.earliestKept(now) && now >= nextLimitsMillis) {
+            limits = TopicLimits.read(brokers, place.topic());
+            nextLimitsMillis = now + LIMITS_AGE.toMillis();
+        }
+        long kept = limits.earliestKept(now);
+        batch.avoidEventTimesBefore(kept);
+        if (oldest.toEpochMilli() < kept && !hasWarned) {
+            hasWarned = true;
+            StreamLog.warn(
+                    "The retention of the topic " + place.topic() + " would soon delete a record with the timestamp "
+                            + oldest
+                            + ". Such a record gets the time of writing instead of its event time, unless the encoder has set"
+                            + " its timestamp. To keep old timestamps, raise the topic's retention.ms, and let the sink read"
+                            + " the topic's configuration.");
         }
     }
 
@@ -168,6 +195,9 @@ final class Transactions implements AutoCloseable {
             } else {
                 counter = Counter.of(committed);
                 LostBatchesException.check(batch.context().previous(), counter.lastComplete());
+            }
+            if (batch.context().previous().isPresent()) {
+                SinkMemo.parse(batch.context().memo()).ifPresent(memo -> memo.requireKept(topicId, producer.ends()));
             }
             return consumer.groupMetadata();
         }

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -216,5 +218,44 @@ class TopicRejectionsTest {
                         .toList();
         assertThat(times).startsWith(yesterday, soon, yesterday);
         assertThat(times.subList(3, 6)).allSatisfy(time -> assertThat(time).isBetween(NOW, Instant.now()));
+    }
+
+    @Test
+    void anEventTimeThatTheRetentionWouldSoonDeleteGivesWayToTheTimeOfWriting() throws Exception {
+        Topic topic = create(
+                "backfill", Map.of("retention.ms", "" + Duration.ofDays(7).toMillis()));
+        Instant kept = NOW.minus(Duration.ofDays(5));
+        List<Event> events = Stream.of(kept, NOW.minus(Duration.ofHours(150)), NOW.minus(Duration.ofDays(400)))
+                .map(Event.of("key", "value")::at)
+                .toList();
+
+        try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
+            writer.call(0, events);
+        }
+
+        List<Instant> times = new TopicReader(topic)
+                .all(3).stream().map(read -> read.timestamp().orElseThrow()).toList();
+        assertThat(times).startsWith(kept);
+        assertThat(times.subList(1, 3)).allSatisfy(time -> assertThat(time).isBetween(NOW, Instant.now()));
+    }
+
+    @Test
+    void aPartitionThatEndsBeforeTheLastWrittenRecordIsALoss() throws Exception {
+        Topic topic = kafka.create("shortened", 1);
+        String memo;
+        try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
+            writer.call(0, numbers(3));
+            memo = writer.memo;
+        }
+
+        try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
+            writer.previous = OptionalLong.of(0);
+            writer.memo = memo.replaceFirst(" 4$", " 9");
+            assertThatThrownBy(() -> writer.call(1, numbers(1)))
+                    .hasMessageContaining("partition 0 had reached the offset 8");
+            writer.memo = memo;
+            writer.call(1, numbers(1));
+        }
+        assertThat(kafka.values("shortened")).containsExactly("0", "1", "2", "0");
     }
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 public final class LostBatchesException extends AkkordException {
     private static final long serialVersionUID = 1L;
 
-    private LostBatchesException(String message) {
+    public LostBatchesException(String message) {
         super(message);
     }
 
