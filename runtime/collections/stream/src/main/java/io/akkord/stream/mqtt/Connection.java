@@ -6,6 +6,7 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAck;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
 import io.reactivex.disposables.Disposable;
 import io.reactivex.schedulers.Schedulers;
@@ -36,6 +37,7 @@ final class Connection implements AutoCloseable {
     private final Disposable flow;
     private final CompletableFuture<Mqtt5ConnAck> answer;
     private volatile boolean isSessionRecorded;
+    private volatile boolean hasWarned;
 
     Connection(MqttTopics source, ClientSettings settings) throws IOException {
         this.source = source;
@@ -108,11 +110,25 @@ final class Connection implements AutoCloseable {
     /** It must not throw, because that would end the flow while the connection is open. */
     private void receive(Mqtt5Publish publish) {
         try {
-            if (publish.getQos() != MqttQos.AT_MOST_ONCE || !subscriptions.isAnswer(publish)) {
-                arrivals.add(Publishes.toMessage(publish));
+            if (publish.getQos() == MqttQos.AT_MOST_ONCE) {
+                if (subscriptions.isAnswer(publish)) {
+                    return;
+                }
+                warnOfQos(publish);
             }
+            arrivals.add(Publishes.toMessage(publish));
         } catch (InterruptedException | IllegalAccessException | RuntimeException | OutOfMemoryError e) {
             abort(e);
+        }
+    }
+
+    private void warnOfQos(Mqtt5Publish publish) {
+        if (!hasWarned) {
+            hasWarned = true;
+            StreamLog.warn(
+                    "The topic " + publish.getTopic() + " of " + source.label()
+                            + " has a message with QoS 0. The broker"
+                            + " does not keep such messages while no worker is connected, so let the devices publish with QoS 1.");
         }
     }
 

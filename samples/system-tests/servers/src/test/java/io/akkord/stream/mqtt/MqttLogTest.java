@@ -89,6 +89,17 @@ class MqttLogTest extends MqttFixture {
         assertThat(stored.log().newest().orElseThrow().loss()).contains("skipped 2 packet ids");
     }
 
+    @Test
+    void aNewSessionThatItsFirstWorkerHasNotNotedShowsInThePacketIds() throws Exception {
+        startBroker();
+        LogSurvey stored = new LogSurvey(new MessageLog(Storage.unguarded(), source.log()), stream);
+        LogWriter.claim(source, stored, false).append(List.of(message(7, false)), source.filters(), true);
+
+        LogWriter.claim(source, stored, true).append(List.of(message(1, false)), source.filters(), true);
+
+        assertThat(stored.log().newest().orElseThrow().loss()).contains("messages are lost");
+    }
+
     private static Message message(int id, boolean isRepeated) {
         return new Message(
                 Message.encode(Instant.EPOCH, "a", new byte[0], List.of()),
