@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.BatchingSink;
+import io.akkord.stream.connect.Sink;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +25,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Sinks that are away, slow or set back, and programs that are deployed meanwhile. */
 public class SinkOutagesTest extends StreamFixture {
     public record Collecting(Target target, int maxRecords, Duration interval) implements BatchingSink<Object> {
+        @Override
+        public void write(BatchId batch, List<?> records) throws Exception {
+            target.write(batch, records);
+        }
+
+        @Override
+        public OptionalLong lastBatch(String series) throws IOException {
+            return target.lastBatch(series);
+        }
+    }
+
+    /** Each copy of it has another text, because it inherits that from {@code Object}. */
+    public static final class Plain implements Sink<Object> {
+        private final Target target;
+
+        Plain(Target target) {
+            this.target = target;
+        }
+
         @Override
         public void write(BatchId batch, List<?> records) throws Exception {
             target.write(batch, records);
@@ -250,8 +270,23 @@ public class SinkOutagesTest extends StreamFixture {
     }
 
     @Test
-    void aSinkThatHasGoneBackFailsTheStreamUntilTheLossIsAccepted() {
+    void aSourceThatIsAwayForHoursIsReadWhenItReturns() {
+        feed.content().isAway = true;
         StreamHandle stream = cents().start("s", approved);
+        cluster.advance(Duration.ofMinutes(200));
+        assertThat(stream.status().message().orElseThrow()).contains("the feed is away");
+
+        send(1);
+        feed.content().isAway = false;
+        pass(20);
+
+        assertThat(approved.records()).isEqualTo(allSent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSinkThatHasGoneBackFailsTheStreamUntilTheLossIsAccepted(boolean isPlainClass) {
+        StreamHandle stream = cents().start("s", isPlainClass ? new Plain(approved) : approved);
         sendEachSecond(2);
         approved.content().batches.pollLastEntry();
         sendEachSecond(1);

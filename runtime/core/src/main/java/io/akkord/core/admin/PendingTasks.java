@@ -29,7 +29,8 @@ public record PendingTasks(List<Retrying> retrying, int retryingCount, List<Wait
             long nextTryMillis) {
         /** What follows the task's name in a sentence. */
         public String describe() {
-            return "has failed " + failedTries + " of " + maxTries + " attempts, most recently with " + exception
+            String limit = maxTries == Integer.MAX_VALUE ? " of unlimited" : " of " + maxTries;
+            return "has failed " + failedTries + limit + " attempts, most recently with " + exception
                     + "; the next attempt is "
                     + (nextTryMillis == 0 ? "in progress" : "due at " + Instant.ofEpochMilli(nextTryMillis));
         }

@@ -10,7 +10,9 @@ public final class Retries {
     /** These tries last for hours. The stream then fails with the cause, and can be resumed. */
     public static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000);
 
-    public static final RetryPolicy OUTSIDE = PATIENTLY.on(IOException.class).except(AccessDeniedException.class);
+    /** An outage makes a stream wait, however long it lasts. */
+    public static final RetryPolicy OUTSIDE =
+            RetryPolicy.tries(Integer.MAX_VALUE).on(IOException.class).except(AccessDeniedException.class);
 
     private Retries() {}
 }

@@ -2,6 +2,7 @@ package io.akkord.stream.internal.outbox;
 
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.StatefulSink;
+import java.util.regex.Pattern;
 
 /**
  * Where one sink stands. The number of a piece follows from this and its entry, and both are recorded before the sink is called.
@@ -28,6 +29,9 @@ public record SinkPosition(
         long millis) {
     static final SinkPosition START = new SinkPosition(0, 0, -1, 0, "", 0, 0, false, 0);
 
+    /** The default text of an object or a lambda differs between copies of the same sink. */
+    private static final Pattern IDENTITY = Pattern.compile("(\\$\\$Lambda[^@]*)?@\\p{XDigit}{1,8}\\b");
+
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 10_000;
 
@@ -50,6 +54,8 @@ public record SinkPosition(
     }
 
     static int hashOf(Sink<?> sink) {
-        return (sink instanceof StatefulSink<?> stateful ? stateful.name() : sink.toString()).hashCode();
+        return sink instanceof StatefulSink<?> stateful
+                ? stateful.name().hashCode()
+                : IDENTITY.matcher(sink.toString()).replaceAll("").hashCode();
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  *
  * @param forgotten the latest event time in the splits that are no longer known
  * @param outage why the source cannot be asked, or the empty string
- * @param outageMillis when that began
+ * @param outageMillis when that began, which only release 0.3 reads
  */
 public record SourceState(
         Map<String, SplitState> splits, Watermark watermark, long forgotten, String outage, long outageMillis) {

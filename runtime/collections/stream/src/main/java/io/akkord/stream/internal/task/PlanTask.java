@@ -17,7 +17,6 @@ import io.akkord.stream.internal.source.SourceSurvey;
 import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.source.Watermarks;
 import io.akkord.stream.internal.time.Watermark;
-import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
@@ -52,7 +51,6 @@ public record PlanTask(
     private static final long MAX_BACKOFF_MILLIS = 3_000;
 
     private static final long MAX_OVERRUN_MILLIS = 10_000;
-    private static final Duration MAX_OUTAGE = Duration.ofHours(3);
 
     /**
      * @param startMillis when the round began
@@ -213,11 +211,6 @@ public record PlanTask(
             String text = source.name() + ": " + failure;
             if (!known.isAway()) {
                 StreamLog.warn("A stream waits for " + text);
-            } else if (now - known.outageMillis() > MAX_OUTAGE.toMillis()) {
-                throw new StreamException(
-                        "the stream has waited " + MAX_OUTAGE.toHours() + " hours for " + text
-                                + "; resume it when the source is back",
-                        failure);
             }
             return text;
         }
