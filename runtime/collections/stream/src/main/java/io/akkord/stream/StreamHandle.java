@@ -35,6 +35,9 @@ import java.util.Optional;
  */
 public final class StreamHandle {
 
+    /** Starts the message of a round that waits for the millisecond before the next one. */
+    private static final String TIMER_OF_ROUND = "task timer#";
+
     private final SeriesCalls calls;
 
     StreamHandle(Session session, String name) {
@@ -65,7 +68,9 @@ public final class StreamHandle {
                 StreamStatus.State.valueOf(figures.stateWith(last).name());
         Optional<String> message =
                 switch (state) {
-                    case RUNNING -> last.message().or(details::message);
+                    case RUNNING -> last.message()
+                            .filter(text -> !text.startsWith(TIMER_OF_ROUND))
+                            .or(details::message);
                     case PAUSED -> PauseFence.isOpen(last)
                             ? Optional.of("the stream is paused")
                             : last.message().or(() -> Optional.of("it has read all that was available"));

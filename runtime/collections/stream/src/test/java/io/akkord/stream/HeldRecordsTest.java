@@ -57,9 +57,7 @@ class HeldRecordsTest extends StreamFixture {
         count(false, 2);
         sendForSeconds(5);
         StreamHandle ordered = count(false, 3);
-        ordered.awaitRound();
-        cluster.advance(Duration.ofMillis(10));
-        StreamStatus status = ordered.status();
+        StreamStatus status = ordered.awaitRound();
         assertThat(sink.records()).isEmpty();
         assertThat(status.held()).hasValue(5L);
         assertThat(status.heldBy()).hasValue("1");
