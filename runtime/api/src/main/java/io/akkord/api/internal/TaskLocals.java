@@ -27,6 +27,17 @@ public final class TaskLocals {
         }
     }
 
+    /** Returns an action that gives the thread which runs it the present values of this thread, for the rest of its life. */
+    public static Runnable inheritance() {
+        List<Runnable> setters = ALL.stream().map(TaskLocals::setterOf).toList();
+        return () -> setters.forEach(Runnable::run);
+    }
+
+    private static <T> Runnable setterOf(ThreadLocal<T> local) {
+        T value = local.get();
+        return () -> local.set(value);
+    }
+
     private static <T> void hide(ThreadLocal<T> local, List<Runnable> restorers) {
         T value = local.get();
         if (value != null) {
