@@ -60,7 +60,7 @@ final class UserProjectsTest {
 
     @Test
     void aFirstProgramNeedsOneDependencyPrintsWhatItPrintsItselfAndLoadsOnlyWhatItUses() throws Exception {
-        // Measurements begin after two seconds, which a slow machine would reach before the first step.
+        // Measurements begin after two seconds, which only a slow machine would reach.
         Run run = UserProject.resolve("plain", directory)
                 .withJavaOptions("-Xlog:class+load:file=loaded.log:none", "-Dakkord.measurements.limit=0")
                 .run();
@@ -71,9 +71,10 @@ final class UserProjectsTest {
                 .filter(line -> line.contains(" source: file:") || line.matches("(io.akkord|akka|scala)\\..*"))
                 .map(line -> line.split(" ")[0])
                 .toList();
-        assertThat(loaded.indexOf("example.Program$Step"))
-                .as("classes and lambdas outside the JDK that are loaded before the first step")
-                .isBetween(1, 4700);
+        // The whole run is counted, because much background work races with the first step.
+        assertThat(loaded.size())
+                .as("classes and lambdas outside the JDK that are loaded")
+                .isBetween(1, 5070);
         assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 

@@ -9,16 +9,8 @@ public final class Program {
 
     public record Word(String text, int length) {}
 
-    /** Loaded when the task runs, which marks that moment in the log of loaded classes. */
-    private static final class Step {
-
-        static Word measure(String text) {
-            return new Word(text, text.length());
-        }
-    }
-
     public static Word measure(String text) {
-        return Step.measure(text);
+        return new Word(text, text.length());
     }
 
     public static void main(String[] args) {
