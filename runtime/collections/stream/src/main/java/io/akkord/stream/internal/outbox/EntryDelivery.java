@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** One attempt to deliver the remaining pieces of an entry. It is used once, by one thread. */
+/** One attempt to deliver the remaining pieces of an entry. It is used once, by one thread, but a call of the sink may outlive it. */
 final class EntryDelivery {
     static final long SLOW_MILLIS = 2_000;
 
@@ -110,7 +110,8 @@ final class EntryDelivery {
                 .map(millis -> Math.max(millis - DeliveryTask.now(), SLOW_MILLIS))
                 .orElse(PATIENCE_MILLIS);
         return SinkThread.call(
-                new SinkThread.Request(batch, records, progress.position().failures() > 0),
+                new SinkThread.Request(batch, records, SinkPosition.hashOf(output.sink())),
+                progress.position().failures() > 0,
                 Duration.ofMillis(patience),
                 call);
     }

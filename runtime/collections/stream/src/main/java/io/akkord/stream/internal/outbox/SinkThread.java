@@ -47,9 +47,9 @@ final class SinkThread<T> implements AutoCloseable {
      * Identifies a call.
      *
      * @param records their number, which falls with each rejection, or -1 if the sink is asked for its last batch
-     * @param continues whether an earlier attempt of the same program may have begun the call
+     * @param target see {@link SinkPosition#target}
      */
-    record Request(BatchId batch, int records, boolean continues) {}
+    record Request(BatchId batch, int records, int target) {}
 
     private record Purpose(String series) {}
 
@@ -58,24 +58,26 @@ final class SinkThread<T> implements AutoCloseable {
     private @Nullable Running<T> running;
     private int waits;
 
-    /** @throws UnansweredException if the call has not returned in time */
-    static <T> T call(Request request, Duration patience, Callable<T> call) throws Exception {
+    /**
+     * @param isRetry whether an earlier attempt since the stream was started may have begun the call
+     * @throws UnansweredException if the call has not returned in time
+     */
+    static <T> T call(Request request, boolean isRetry, Duration patience, Callable<T> call) throws Exception {
         String series = request.batch().series();
         try (Clients.Service service = Clients.serving(ConnectorPoints.streamOf(series), Duration.ZERO)) {
             // The outcome is postponed, because the pool closes a client that has thrown.
             return Clients.<SinkThread<T>, Callable<T>, InterruptedException>use(
-                            new Purpose(series), SinkThread::new, own -> own.await(own.begin(request, call), patience))
+                            new Purpose(series),
+                            SinkThread::new,
+                            own -> own.await(own.begin(request, isRetry, call), patience))
                     .call();
         }
     }
 
-    private synchronized Running<T> begin(Request request, Callable<T> call) {
+    private synchronized Running<T> begin(Request request, boolean isRetry, Callable<T> call) {
         waits++;
         Running<T> earlier = running;
-        if (earlier != null
-                && request.continues()
-                && earlier.request().batch().equals(request.batch())
-                && earlier.request().records() == request.records()) {
+        if (isRetry && earlier != null && earlier.request().equals(request)) {
             return earlier;
         }
         close();
