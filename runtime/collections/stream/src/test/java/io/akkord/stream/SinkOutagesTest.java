@@ -24,20 +24,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sinks that are away, slow or set back, and programs that are deployed meanwhile. */
 public class SinkOutagesTest extends StreamFixture {
-    public record Collecting(Target target, int maxRecords, Duration interval) implements BatchingSink<Object> {
+    /** Passes all calls to a target. */
+    public interface Forwarding extends Sink<Object> {
+        Target target();
+
         @Override
-        public void write(BatchId batch, List<?> records) throws Exception {
-            target.write(batch, records);
+        default void write(BatchId batch, List<?> records) throws Exception {
+            target().write(batch, records);
         }
 
         @Override
-        public OptionalLong lastBatch(String series) throws IOException {
-            return target.lastBatch(series);
+        default OptionalLong lastBatch(String series) throws IOException {
+            return target().lastBatch(series);
         }
     }
 
+    public record Collecting(Target target, int maxRecords, Duration interval)
+            implements BatchingSink<Object>, Forwarding {}
+
     /** Each copy of it has another text, because it inherits that from {@code Object}. */
-    public static final class Plain implements Sink<Object> {
+    public static final class Plain implements Forwarding {
         private final Target target;
 
         Plain(Target target) {
@@ -45,13 +51,8 @@ public class SinkOutagesTest extends StreamFixture {
         }
 
         @Override
-        public void write(BatchId batch, List<?> records) throws Exception {
-            target.write(batch, records);
-        }
-
-        @Override
-        public OptionalLong lastBatch(String series) throws IOException {
-            return target.lastBatch(series);
+        public Target target() {
+            return target;
         }
     }
 
