@@ -61,6 +61,7 @@ public enum ClusterFeature {
     DELTA_WRITES(4, "writing Delta Lake tables"),
     TYPE_CODECS(4, "codecs, serializers and the values of libraries"),
     STREAM_OUTBOX(4, "streams that store their output"),
+    IMAGE_VALUES(4, "images as values, and images with 16 bits"),
     ;
 
     private final int version;

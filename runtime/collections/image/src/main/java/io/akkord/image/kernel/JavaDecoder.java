@@ -30,9 +30,9 @@ public final class JavaDecoder {
         return JdkReader.read(file, reader -> header);
     }
 
-    /** The first image of a file. */
-    static Raster decode(byte[] encoded, boolean isGrey) throws IOException {
-        return decode(new ByteInput(encoded), isGrey, new Rectangle());
+    /** Returns the first image of a file, of which only one row and one column in {@code step} are kept. */
+    static Raster decode(byte[] encoded, boolean isGrey, int step) throws IOException {
+        return decode(new ByteInput(encoded), isGrey, new Rectangle(), step);
     }
 
     /**
@@ -43,6 +43,10 @@ public final class JavaDecoder {
      * @throws IOException if the JDK does not read such an image, or it is damaged
      */
     public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
+        return decode(file, isGrey, part, 1);
+    }
+
+    private static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, int step) throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
             Raster whole = new GifScreen(file).read();
@@ -55,6 +59,7 @@ public final class JavaDecoder {
             if (!part.isEmpty()) {
                 param.setSourceRegion(part);
             }
+            param.setSourceSubsampling(step, step, 0, 0);
             return reader.read(0, param);
         });
         if (image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey) {

@@ -55,11 +55,12 @@ final class JavaKernel implements Kernel {
     }
 
     @Override
-    public Picture decode(String name, byte[] encoded, long mostPixels) {
-        ImageHeader header = ImageHeader.check(name, encoded, mostPixels);
+    public Picture decode(String name, byte[] encoded, Decoding decoding) {
+        ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
         try {
-            return Orientation.upright(new JavaPicture(JavaDecoder.decode(encoded, header.isGrey())), encoded);
+            Raster stored = JavaDecoder.decode(encoded, header.isGrey(), decoding.reductionOf(header));
+            return Orientation.upright(new JavaPicture(stored), encoded);
         } catch (UnknownFormatException e) {
             throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);
         } catch (IOException | RuntimeException e) {

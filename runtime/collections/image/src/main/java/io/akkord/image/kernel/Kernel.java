@@ -10,14 +10,18 @@ public interface Kernel {
     String name();
 
     /**
-     * Decodes a file, upright however the camera was held: one channel if it is grey, else red, green and blue. Samples are
-     * what is stored, of 16 bits the upper 8; transparency and colour profiles are ignored.
+     * Decodes a file, upright however the camera was held. A grey image has one channel, and any other has red, green and blue.
+     * Transparency and colour profiles are ignored.
      *
      * @param name for messages
-     * @param mostPixels an image with more is refused by its header, before anything is unpacked
      * @throws ImageException if it is no image, is damaged, or is too large
      */
-    Picture decode(String name, byte[] encoded, long mostPixels);
+    Picture decode(String name, byte[] encoded, Decoding decoding);
+
+    /** Decodes a file at its full size, with 8 bits per sample. */
+    default Picture decode(String name, byte[] encoded, long mostPixels) {
+        return decode(name, encoded, new Decoding(mostPixels, false, 1));
+    }
 
     /** Takes a copy of a raster. */
     Picture of(Raster raster);

@@ -34,34 +34,46 @@ final class OpenCvKernel implements Kernel {
     }
 
     @Override
-    public Picture decode(String name, byte[] encoded, long mostPixels) {
-        ImageHeader header = ImageHeader.check(name, encoded, mostPixels);
+    public Picture decode(String name, byte[] encoded, Decoding decoding) {
+        ImageHeader header = decoding.check(name, encoded);
         if (!header.isPlain()) {
-            return byJdk(name, encoded, mostPixels);
+            return byJdk(name, encoded, decoding);
         }
         JpegEnd.check(name, encoded);
-        Mat image = decode(name, encoded);
+        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)));
         if (!image.empty()) {
             return Orientation.upright(new OpenCvPicture(image, image.channels() == 3), encoded);
         }
         image.close();
         if (header.format() == ImageFormat.TIFF) {
             // It refuses tiles that are longer than they need to be, as tifffile writes them.
-            return byJdk(name, encoded, mostPixels);
+            return byJdk(name, encoded, decoding);
         }
         throw new ImageException("the image " + name + " is damaged, or in a format that OpenCV does not know");
     }
 
-    private Picture byJdk(String name, byte[] encoded, long mostPixels) {
-        try (Picture picture = Kernel.java().decode(name, encoded, mostPixels)) {
+    private Picture byJdk(String name, byte[] encoded, Decoding decoding) {
+        try (Picture picture = Kernel.java().decode(name, encoded, decoding)) {
             return of(picture.raster());
         }
     }
 
-    private static Mat decode(String name, byte[] encoded) {
+    /** The flags for a reduction are independent of those for the channels, although their names mention grayscale. */
+    private static int flags(int reduction) {
+        int scale =
+                switch (reduction) {
+                    case 2 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_2;
+                    case 4 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_4;
+                    case 8 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_8;
+                    default -> 0;
+                };
+        return scale | IMREAD_ANYCOLOR | IMREAD_IGNORE_ORIENTATION;
+    }
+
+    private static Mat unpack(String name, byte[] encoded, int flags) {
         try (BytePointer bytes = new BytePointer(encoded);
                 Mat buffer = new Mat(1, encoded.length, opencv_core.CV_8UC1, bytes)) {
-            return opencv_imgcodecs.imdecode(buffer, IMREAD_ANYCOLOR | IMREAD_IGNORE_ORIENTATION);
+            return opencv_imgcodecs.imdecode(buffer, flags);
         } catch (RuntimeException e) {
             throw new ImageException("the image " + name + " is damaged: " + e.getMessage(), e);
         }

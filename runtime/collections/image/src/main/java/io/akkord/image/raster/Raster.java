@@ -1,32 +1,57 @@
 package io.akkord.image.raster;
 
+import io.akkord.api.internal.Added;
+import java.util.Optional;
 import java.util.Arrays;
 
 /**
  * Holds an image in memory in row-major order from the top left, with the channels of each pixel interleaved. Each byte
- * is an unsigned value from 0 (black) to 255.
+ * of {@link #pixels()} is an unsigned value from 0 (black) to 255. A raster with 16 bits per sample has the upper bytes
+ * there, and {@link #value} returns its full values.
  *
- * <p>Rasters are equal if their dimensions and pixels are equal. Arrays are shared rather than copied, so do not modify
+ * <p>Rasters are equal if their dimensions and samples are equal. Arrays are shared rather than copied, so do not modify
  * them.
  *
  * @param width the width in pixels, at least 1
  * @param height the height in pixels, at least 1
  * @param channels 1 for grayscale or 3 for RGB
  * @param pixels exactly {@code width * height * channels} values
+ * @param lowBytes the lower byte of each sample, if the raster has 16 bits per sample
  */
-public record Raster(int width, int height, int channels, byte[] pixels) {
+public record Raster(int width, int height, int channels, byte[] pixels, @Added Optional<byte[]> lowBytes) {
 
     /**
-     * Creates a raster without copying its pixels.
+     * Creates a raster without copying its samples.
+     *
+     * @throws IllegalArgumentException if the dimensions are invalid or do not match the arrays
+     */
+    public Raster {
+        int length = length(width, height, channels);
+        int given = pixels.length == length ? lowBytes.orElse(pixels).length : pixels.length;
+        if (given != length) {
+            throw new IllegalArgumentException(
+                    name(width, height, channels) + " does not match its " + given + " samples");
+        }
+    }
+
+    /**
+     * Creates a raster with 8 bits per sample, without copying its pixels.
      *
      * @throws IllegalArgumentException if the dimensions are invalid or do not match the array
      */
-    public Raster {
-        length(width, height, channels);
-        if ((long) width * height * channels != pixels.length) {
-            throw new IllegalArgumentException(
-                    name(width, height, channels) + " does not match its " + pixels.length + " samples");
+    public Raster(int width, int height, int channels, byte[] pixels) {
+        this(width, height, channels, pixels, Optional.empty());
+    }
+
+    /** Creates a raster with 16 bits per sample from a copy of unsigned values. */
+    public static Raster of16Bits(int width, int height, int channels, short[] samples) {
+        byte[] high = new byte[samples.length];
+        byte[] low = new byte[samples.length];
+        for (int at = 0; at < samples.length; at++) {
+            high[at] = (byte) (samples[at] >> Byte.SIZE);
+            low[at] = (byte) samples[at];
         }
+        return new Raster(width, height, channels, high, Optional.of(low));
     }
 
     /** Creates a black raster with the given dimensions. */
@@ -39,13 +64,26 @@ public record Raster(int width, int height, int channels, byte[] pixels) {
         return pixels[(y * width + x) * channels + channel] & 0xff;
     }
 
+    /** Returns the number of bits per sample, which is 8 or 16. */
+    public int bits() {
+        return lowBytes.isPresent() ? Short.SIZE : Byte.SIZE;
+    }
+
+    /** Returns one channel of a pixel with all its {@link #bits()}, from 0 to 255 or from 0 to 65,535. */
+    public int value(int x, int y, int channel) {
+        int at = (y * width + x) * channels + channel;
+        int high = pixels[at] & 0xff;
+        return lowBytes.isPresent() ? high << Byte.SIZE | (lowBytes.get()[at] & 0xff) : high;
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Raster that
                 && width == that.width
                 && height == that.height
                 && channels == that.channels
-                && Arrays.equals(pixels, that.pixels);
+                && Arrays.equals(pixels, that.pixels)
+                && Arrays.equals(lowBytes.orElse(null), that.lowBytes.orElse(null));
     }
 
     @Override

@@ -1,0 +1,30 @@
+package io.akkord.image.kernel;
+
+import io.akkord.image.format.ImageFormat;
+import io.akkord.image.format.ImageHeader;
+
+/**
+ * Describes how a file is decoded.
+ *
+ * @param mostPixels an image that would have more pixels is refused by its header, before anything is unpacked
+ * @param keepsDepth whether samples of more than 8 bits are kept; otherwise their upper 8 bits are
+ * @param reduction 1, 2, 4 or 8, by which the sides of a JPEG are divided, rounding up; other formats ignore it
+ */
+public record Decoding(long mostPixels, boolean keepsDepth, int reduction) {
+
+    /** The largest reduction, at which a JPEG decoder computes one pixel per block. */
+    public static final int MOST_REDUCTION = 8;
+
+    /** Reads the header of a file, and refuses the file if the decoded image would exceed the limit. */
+    ImageHeader check(String name, byte[] encoded) {
+        ImageHeader header = ImageHeader.check(name, encoded, Long.MAX_VALUE);
+        long factor = reductionOf(header);
+        return factor == 1 || mostPixels < Integer.MAX_VALUE
+                ? ImageHeader.check(name, encoded, mostPixels * factor * factor)
+                : header;
+    }
+
+    int reductionOf(ImageHeader header) {
+        return header.format() == ImageFormat.JPEG ? reduction : 1;
+    }
+}
