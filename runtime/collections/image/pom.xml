@@ -28,6 +28,10 @@
       <artifactId>akkord-array</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-bag</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bytedeco</groupId>
       <artifactId>opencv</artifactId>
     </dependency>

@@ -1,5 +1,7 @@
 package io.akkord.image;
 
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
@@ -13,7 +15,6 @@ import io.akkord.image.segment.Segments;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>Obtain a bag from {@link Images}, add steps, and choose an output: files, pixels, segments or features. Each image
  * is processed by one task, and no image is read until a session computes the output. Instances are immutable and
- * thread-safe.
+ * thread-safe. To apply your own functions or a network, use {@link Images#in}, which treats images as values.
  *
  * <pre>{@code
  * Task<List<Processed<Saved>>> saved = Images.files("photos")
@@ -35,9 +36,6 @@ public final class ImageBag {
 
     /** Specifies the default limit of 100 million pixels per image, which is about 300 MB in color. */
     public static final long MOST_PIXELS = 100_000_000;
-
-    private static final int QUALITY = 90;
-    private static final Set<String> ENDINGS = Set.of("png", "jpg", "jpeg", "tif", "tiff", "bmp", "webp");
 
     private final List<ImageSource> sources;
     private final List<String> leftOut;
@@ -69,7 +67,7 @@ public final class ImageBag {
 
     /**
      * Returns the files that were excluded because their names do not indicate a supported image format, such as HEIC
-     * files.
+     * files, and the subdirectories that were not searched. The name of a subdirectory ends in a slash.
      */
     public List<String> leftOut() {
         return leftOut;
@@ -128,11 +126,12 @@ public final class ImageBag {
      *     {@link #names()}
      */
     public Task<List<Processed<Saved>>> save(Path folder, String ending) {
-        return save(folder, ending, QUALITY);
+        return save(folder, ending, OutputFiles.QUALITY);
     }
 
     /**
-     * Returns a lazy task that processes every image and writes it to a directory under its own name.
+     * Returns a lazy task that processes every image and writes it to a directory under its own name. Nothing is
+     * written until the task is computed, whereas {@link Images#write} runs at once.
      *
      * <p>Files are replaced atomically, so readers see either the old file or the complete new file. Once an image's
      * task is recorded in the journal, its file is durable.
@@ -159,7 +158,7 @@ public final class ImageBag {
      *     {@link #names()}
      */
     public Task<List<Processed<Saved>>> save(String folder, String ending) {
-        return save(folder, ending, QUALITY);
+        return save(folder, ending, OutputFiles.QUALITY);
     }
 
     /**
@@ -169,12 +168,7 @@ public final class ImageBag {
      *     {@link #names()}
      */
     public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
-        if (!ENDINGS.contains(ending)) {
-            throw new IllegalArgumentException("the file extension is \"" + ending + "\"; use one of " + sorted());
-        }
-        if (quality < 1 || quality > 100) {
-            throw new IllegalArgumentException("the quality is " + quality + "; use 1 to 100");
-        }
+        OutputFiles.requireFormat(ending, quality);
         List<String> targets = OutputFiles.of(names(), folder, ending);
         OutputFiles.requireApart(
                 targets,
@@ -196,10 +190,6 @@ public final class ImageBag {
                     .orElseGet(() -> Task.call(ImageTasks::saveFile, work, source.name(), target, quality)));
         }
         return Task.gather(tasks);
-    }
-
-    private static List<String> sorted() {
-        return ENDINGS.stream().sorted().toList();
     }
 
     /**
@@ -271,6 +261,17 @@ public final class ImageBag {
                     .orElseGet(() -> Task.call(ofFile, work, source.name(), setting)));
         }
         return Task.gather(tasks);
+    }
+
+    /** Returns the images after their steps as values. All sources are files, or all are tasks. */
+    Bag<Image> values(Bags bags, int partitions) {
+        List<Task<List<Image>>> computed = sources.stream()
+                .flatMap(source -> source.raster().stream()
+                        .map(raster -> raster.map(new ImageReading.OfRaster(source.name(), work.steps()))))
+                .toList();
+        return computed.isEmpty()
+                ? bags.of(names(), partitions).map(new ImageReading.OfPipeline(work.steps()))
+                : bags.fromPartitions(computed);
     }
 
     @Override

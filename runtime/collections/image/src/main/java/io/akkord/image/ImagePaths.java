@@ -1,114 +1,191 @@
 package io.akkord.image;
 
-import io.akkord.api.internal.os.LocalPath;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.util.function.Function;
+import java.util.HashMap;
 import io.akkord.image.raster.ImageException;
+import java.util.List;
+import io.akkord.storage.store.LocalAccess;
+import io.akkord.api.internal.os.LocalPath;
+import java.util.Locale;
+import io.akkord.storage.store.Location;
+import java.util.Map;
+import java.util.function.Predicate;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.LocalAccess;
-import io.akkord.storage.store.Location;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Which files a text names.
- *
- * @param images absolute, in the order of their names
- * @param leftOut files beside them that are no images by their names
- */
-record ImagePaths(List<String> images, List<String> leftOut) {
+/** Finds the images that a path, URL or glob names. An instance serves one search. */
+final class ImagePaths {
 
     private static final List<String> ENDINGS =
             List.of(".jpg", ".jpeg", ".jpe", ".jfif", ".jif", ".png", ".tif", ".tiff", ".bmp", ".dib", ".webp", ".gif");
 
+    /** Selects which of the files in a directory are taken. */
+    enum Scope {
+        /** Takes the supported images of the directory itself. */
+        DIRECTORY,
+        /** Takes the supported images at any depth, unless they are hidden. */
+        TREE,
+        /** Also takes photos in a format that cannot be decoded, so that each of them gets an error. */
+        TREE_WITH_UNSUPPORTED
+    }
+
     /**
-     * A file, the images of a folder (not of those below it), or what matches a glob, in which {@code **}{@code /} stands for any
-     * folders or none.
+     * The result of a search.
+     *
+     * @param images in the order of their absolute names
+     * @param leftOut the other files, and the directories that were not entered, whose names end in a slash
      */
-    static ImagePaths of(String given) {
-        String text = FileNames.plain(given);
+    record Found<T>(List<T> images, List<String> leftOut) {}
+
+    private final String text;
+    private final Scope scope;
+    private final Storage storage = Storage.guarded();
+    private final Map<String, StoredFile> listed = new HashMap<>();
+    private final List<String> leftOut = new ArrayList<>();
+
+    private ImagePaths(String given, Scope scope) {
+        this.text = FileNames.plain(given);
+        this.scope = scope;
+    }
+
+    /** In a glob, {@code **}{@code /} stands for any number of directories, or none. */
+    static Found<String> names(String given, Scope scope) {
+        return new ImagePaths(given, scope).find(name -> name);
+    }
+
+    static Found<StoredFile> files(String given, Scope scope) {
+        ImagePaths search = new ImagePaths(given, scope);
+        return search.find(search::stat);
+    }
+
+    private <T> Found<T> find(Function<String, T> form) {
         try {
-            if (Storage.isUrl(text)) {
-                return ofUrl(text);
-            }
-            if (isGlob(text) && !Location.of(text).canExist()) {
-                return matching(text);
-            }
-            Path path = LocalAccess.checked(FileNames.path(text));
-            if (!Files.exists(path) && isGlob(text)) {
-                return matching(text);
-            }
-            if (Files.isDirectory(path)) {
-                return inFolder(path);
-            }
-            if (Files.isRegularFile(path)) {
-                return new ImagePaths(List.of(FileNames.name(path)), List.of());
-            }
+            List<String> images = Storage.isUrl(text) ? ofUrl() : ofPath();
+            return new Found<>(images.stream().map(form).toList(), leftOut.stream().sorted().toList());
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
+        }
+    }
+
+    private StoredFile stat(String name) {
+        try {
+            StoredFile known = listed.get(name);
+            return known != null ? known : storage.stat(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> ofPath() throws IOException {
+        if (isGlob(text) && !Location.of(text).canExist()) {
+            return matchingPaths();
+        }
+        Path path = LocalAccess.checked(FileNames.path(text));
+        if (!Files.exists(path) && isGlob(text)) {
+            return matchingPaths();
+        }
+        if (Files.isDirectory(path)) {
+            return inFolder(FileNames.name(path), walk(path, depth()));
+        }
+        if (Files.isRegularFile(path)) {
+            return List.of(FileNames.name(path));
         }
         throw new ImageException("there is no file or directory " + text
                 + " on this machine; specify an existing path, or a glob such as photos/**/*.jpg");
     }
 
-    /** Not by {@link Storage#list}, which hides names such as a camera's {@code _DSC0001.JPG}. */
-    private static ImagePaths ofUrl(String url) throws IOException {
-        Storage storage = Storage.guarded();
-        if (url.startsWith("http") || (!url.contains("*") && storage.find(url).isPresent())) {
-            return new ImagePaths(List.of(storage.stat(url).url()), List.of());
+    private List<String> ofUrl() throws IOException {
+        if (text.startsWith("http") || (!text.contains("*") && storage.find(text).isPresent())) {
+            return remembered(List.of(storage.stat(text)));
         }
-        if (!isGlob(url)) {
-            return sorted(url, storage.files(url, 1).stream().map(StoredFile::url), ImagePaths::isImage);
+        if (!isGlob(text)) {
+            List<String> files = remembered(storage.files(text, depth()));
+            if (scope == Scope.DIRECTORY) {
+                storage.names(text).stream()
+                        .map(name -> Storage.resolve(text, name))
+                        .filter(child -> !listed.containsKey(child))
+                        .forEach(folder -> leftOut.add(folder + "/"));
+            }
+            return inFolder(text, files);
         }
-        String begin = url;
+        String begin = text;
         int depth = 0;
         for (; isGlob(begin); depth++) {
             begin = begin.substring(0, begin.lastIndexOf('/'));
         }
-        Predicate<String> matches = matcher(url);
-        return sorted(
-                url,
-                storage.files(begin, url.contains("**") ? Integer.MAX_VALUE : depth).stream()
-                        .map(StoredFile::url)
-                        .filter(matches),
-                file -> !isOfMacOs(file));
+        // Storage.list is not used, because it hides names such as a camera's _DSC0001.JPG.
+        return matching(begin, text, remembered(storage.files(begin, text.contains("**") ? Integer.MAX_VALUE : depth)));
+    }
+
+    private int depth() {
+        return scope == Scope.DIRECTORY ? 1 : Integer.MAX_VALUE;
+    }
+
+    private List<String> remembered(List<StoredFile> files) {
+        files.forEach(file -> listed.put(file.url(), file));
+        return files.stream().map(StoredFile::url).toList();
     }
 
     private static boolean isGlob(String text) {
         return text.chars().anyMatch(c -> "*?{[".indexOf(c) >= 0);
     }
 
-    private static ImagePaths inFolder(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return sorted(folder.toString(), names(files), ImagePaths::isImage);
-        }
-    }
-
-    private static ImagePaths matching(String glob) throws IOException {
-        Location pattern = Location.of(glob);
+    private List<String> matchingPaths() throws IOException {
+        Location pattern = Location.of(text);
         Location base = pattern;
         while (isGlob(base.path())) {
             base = base.parent();
         }
         Path begin = base.toPath();
-        // The walk adds the drive to a path that has none.
-        Predicate<String> matches = matcher(
-                Location.of(begin).url() + pattern.path().substring(base.path().length()));
         if (!Files.isDirectory(LocalAccess.checked(begin))) {
-            throw new ImageException("there is no directory " + begin + ", in which " + glob + " begins");
+            throw new ImageException("there is no directory " + begin + ", in which " + text + " begins");
         }
-        try (Stream<Path> files = Files.walk(begin)) {
-            return sorted(glob, names(files).filter(matches), file -> !isOfMacOs(file));
-        }
+        // The walk adds the drive to a path that has none.
+        String root = Location.of(begin).url();
+        String below = pattern.path().substring(base.path().length());
+        int depth = below.contains("**") ? Integer.MAX_VALUE : below.split("/").length;
+        return matching(root, root + below, walk(begin, depth));
     }
 
-    private static Predicate<String> matcher(String pattern) {
-        return variants(pattern).stream().map(LocalPath::glob).reduce(file -> false, Predicate::or);
+    /** Returns the files, and for a search without a glob notes the broken links and the directories that are not entered. */
+    private List<String> walk(Path folder, int depth) throws IOException {
+        boolean follows = scope != Scope.DIRECTORY || depth == 1;
+        List<String> files = new ArrayList<>();
+        try (Stream<Path> paths = follows ? Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS) : Files.walk(folder, depth)) {
+            paths.skip(1).forEach(path -> {
+                String name = LocalPath.withSlashes(path.toAbsolutePath().normalize().toString());
+                if (Files.isRegularFile(path)) {
+                    files.add(name);
+                } else if (!Files.isDirectory(path) || depth == 1) {
+                    leftOut.add(Files.isDirectory(path) ? name + "/" : name);
+                }
+            });
+        }
+        return files;
+    }
+
+    private List<String> inFolder(String folder, List<String> files) {
+        return select(files, file -> isTaken(file) && (scope == Scope.DIRECTORY || !isHidden(folder, file)));
+    }
+
+    /** A glob that ends in a name or an extension says itself which files are images. */
+    private List<String> matching(String folder, String glob, List<String> files) {
+        Predicate<String> matches =
+                variants(glob).stream().map(LocalPath::glob).reduce(file -> false, Predicate::or);
+        leftOut.removeIf(matches.negate());
+        return select(
+                files.stream().filter(matches).toList(),
+                file -> !isOfMacOs(file)
+                        && (scope == Scope.DIRECTORY
+                                || ((isTaken(file) || !glob.endsWith("*"))
+                                        && (isHidden(folder, glob) || !isHidden(folder, file)))));
     }
 
     /** Java takes the two stars for one folder at least. Groups in braces cannot hold others. */
@@ -118,9 +195,17 @@ record ImagePaths(List<String> images, List<String> leftOut) {
                 : List.of(glob.replace("/**/", "{/,/**/}"));
     }
 
+    private boolean isTaken(String file) {
+        return isImage(file) || (scope == Scope.TREE_WITH_UNSUPPORTED && LeftOut.isHeif(file) && !isOfMacOs(file));
+    }
+
     static boolean isImage(String file) {
         String name = file.toLowerCase(Locale.ROOT);
         return ENDINGS.stream().anyMatch(name::endsWith) && !isOfMacOs(file);
+    }
+
+    private static boolean isHidden(String folder, String file) {
+        return file.indexOf("/.", folder.length() - 1) >= 0;
     }
 
     /** What macOS keeps beside a file on the disks of others: attributes, under the file's name with its ending. */
@@ -128,22 +213,15 @@ record ImagePaths(List<String> images, List<String> leftOut) {
         return file.startsWith("._", file.lastIndexOf('/') + 1);
     }
 
-    private static Stream<String> names(Stream<Path> paths) {
-        return paths.filter(Files::isRegularFile)
-                .map(file ->
-                        LocalPath.withSlashes(file.toAbsolutePath().normalize().toString()));
-    }
-
-    private static ImagePaths sorted(String what, Stream<String> files, Predicate<String> isImage) {
-        List<String> all = files.sorted().toList();
+    private List<String> select(List<String> files, Predicate<String> isImage) {
+        files.stream().filter(isImage.negate()).forEach(leftOut::add);
         List<String> images =
-                all.stream().filter(isImage).map(FileNames::absolute).toList();
-        List<String> leftOut = all.stream().filter(isImage.negate()).toList();
+                files.stream().filter(isImage).sorted().map(FileNames::absolute).toList();
         if (images.isEmpty()) {
-            throw new ImageException("there is no image in " + what
+            throw new ImageException("there is no image in " + (scope == Scope.DIRECTORY ? "" : "or below ") + text
                     + (leftOut.isEmpty() ? "" : ", but " + LeftOut.kinds(leftOut)) + "; images end in "
                     + String.join(" ", ENDINGS));
         }
-        return new ImagePaths(images, leftOut);
+        return images;
     }
 }

@@ -13,15 +13,20 @@ final class LeftOut {
 
     private LeftOut() {}
 
-    /** Says what is not taken of the files that a text names. */
+    /** Logs a warning about the files and directories that a search has not taken. */
     static void say(String text, List<String> files) {
         if (!files.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "skipped files in {0} whose names do not indicate a supported image format: {1}",
-                    text,
-                    kinds(files));
+                    "not read as images in {0}: {1}, such as {2}",
+                    FileNames.bare(text),
+                    kinds(files),
+                    files.get(0));
         }
+    }
+
+    static boolean isHeif(String file) {
+        return file.matches("(?is).*\\.(heic|heif|hif|avif)");
     }
 
     /** How many there are of each ending. */
@@ -35,10 +40,17 @@ final class LeftOut {
 
     private static String kind(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
+        if (name.isEmpty()) {
+            return "subdirectories (to search them, use a glob with ** or Images.in(session).read)";
+        }
         if (name.startsWith("._")) {
             return "._* (attributes that macOS keeps)";
         }
         int dot = name.lastIndexOf('.');
-        return dot < 0 ? "without an extension" : name.substring(dot).toLowerCase(Locale.ROOT);
+        String ending = dot < 0 ? "without an extension" : name.substring(dot).toLowerCase(Locale.ROOT);
+        if (isHeif(name)) {
+            return ending + " (HEIC and AVIF cannot be decoded; convert these files to JPEG)";
+        }
+        return ImagePaths.isImage(name) ? ending + " (hidden, or broken links)" : ending;
     }
 }

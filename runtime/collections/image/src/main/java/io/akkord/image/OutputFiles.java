@@ -1,5 +1,9 @@
 package io.akkord.image;
 
+import java.util.HexFormat;
+import java.nio.file.InvalidPathException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.storage.Storage;
 import java.io.IOException;
@@ -15,7 +19,44 @@ import java.util.stream.Collectors;
 /** Where the results of images are written. */
 final class OutputFiles {
 
+    static final int QUALITY = 90;
+
+    /** Precedes the position and size in the name of a crop, as in a W3C media fragment. */
+    static final String CROP = "#xywh=";
+
+    private static final List<String> ENDINGS = List.of("bmp", "jpeg", "jpg", "png", "tif", "tiff", "webp");
+
     private OutputFiles() {}
+
+    static void requireFormat(String ending, int quality) {
+        if (!ENDINGS.contains(ending)) {
+            throw new IllegalArgumentException("the file extension is \"" + ending + "\"; use one of " + ENDINGS);
+        }
+        if (quality < 1 || quality > 100) {
+            throw new IllegalArgumentException("the quality is " + quality + "; use 1 to 100");
+        }
+    }
+
+    /** Returns the path below the output directory, without an extension. Only a relative name keeps its directories. */
+    static String relativeStem(String name) {
+        String[] parts = name.split(CROP, -1);
+        String path = LocalPath.withSlashes(parts[0]);
+        boolean isRelative = !path.contains(":") && !path.matches("(?s)(.*/)?\\.{0,2}(/.*)?");
+        parts[0] = (isRelative ? path : lastName(path)).replaceFirst("(?<=[^/])\\.[A-Za-z]\\w{1,4}$", "");
+        for (int i = 1; i < parts.length; i++) {
+            parts[i] = parts[i].replaceAll("\\W", "-");
+        }
+        return String.join("-", parts);
+    }
+
+    static Saved saved(String target, byte[] encoded) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(encoded);
+            return new Saved(target, encoded.length, HexFormat.of().formatHex(hash));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
 
     /** A file of its own for each name, in one folder: the name without folder and ending, longer if it is taken. */
     static List<String> of(List<String> names, String folder, String ending) {
@@ -61,7 +102,7 @@ final class OutputFiles {
     private static String real(String file) {
         try {
             return Storage.isUrl(file) ? file : Path.of(file).toRealPath().toString();
-        } catch (IOException e) {
+        } catch (IOException | InvalidPathException e) {
             return file;
         }
     }

@@ -30,10 +30,11 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
- * Integer::sum}, and so is the loop of an entity, whose methods are checked like any operation. {@code io.akkord.table.**} and {@code io.akkord.stream.**} include bags, and {@code io.akkord.bag.**} those classes of the
- * storage that travel, all of which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes
- * tables, but of arrays and images only values and arithmetic: their other operations reach any local file while that
- * list is empty.
+ * Integer::sum}, and so is the loop of an entity, whose methods are checked like any operation. The entries for tables,
+ * streams and images include bags, and {@code io.akkord.bag.**} includes those classes of the storage that travel, all of
+ * which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes tables and images as values. Of
+ * arrays and image pipelines it includes only the arithmetic, because their other operations reach any local file while
+ * that list is empty.
  *
  * <p>The first two also allow the bodies of lambdas in these classes, and records, enums and other values of them.
  */
@@ -64,7 +65,16 @@ public final class AllowList {
                             "io.akkord.array.Region",
                             "io.akkord.array.kernel.*",
                             "io.akkord.array.tile.*",
-                            "io.akkord.image.feature.Feature"),
+                            "io.akkord.image.feature.Feature",
+                            "io.akkord.image.raster.*",
+                            "io.akkord.image.Image",
+                            "io.akkord.image.ImagePaths$Found",
+                            "io.akkord.image.ImageReading",
+                            "io.akkord.image.ImageWriting",
+                            "io.akkord.image.OnDamage",
+                            "io.akkord.image.Processed",
+                            "io.akkord.image.Saved"),
+            "io.akkord.image.**", List.of("io.akkord.bag.**"),
             "io.akkord.table.**", List.of("io.akkord.bag.**"),
             "io.akkord.stream.**", List.of("io.akkord.bag.**", "io.akkord.api.StreamFigures"),
             "io.akkord.bag.**",

@@ -43,7 +43,7 @@ public enum ImageFormat {
     /** What a file is that nobody here reads. */
     static String nameOfUnknown(ImageInputStream in) throws IOException {
         if (hasAt(in, 4, "ftyp") && isHeif(in)) {
-            return "it is HEIC or AVIF, despite its name; convert it to JPEG";
+            return "it is HEIC or AVIF, which cannot be decoded; convert it to JPEG";
         } else if (hasAt(in, 0, ATTRIBUTES)) {
             return "it holds no image, but attributes that macOS keeps beside a file; delete it or leave it out";
         }

@@ -1,0 +1,107 @@
+package io.akkord.image;
+
+import java.util.concurrent.FutureTask;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import io.akkord.api.internal.DaemonThreads;
+import java.util.Deque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import io.akkord.image.raster.ImageStep;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.akkord.api.Operation1;
+import io.akkord.image.raster.Raster;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import java.util.stream.StreamSupport;
+import io.akkord.bag.flow.Feed;
+import java.util.stream.Stream;
+
+/** The operations that turn the files or rasters of a partition into images. */
+final class ImageReading {
+
+    /** A request to a bucket takes longer than most work on a photo, so several are under way. */
+    private static final int MOST_AHEAD = 4;
+
+    private static final long MOST_BYTES_AHEAD = 16 << 20;
+
+    private ImageReading() {}
+
+    /** Reads listed files one after the other. */
+    record OfFiles() implements Operation1<Stream<StoredFile>, Stream<Image>> {
+        @Override
+        public Stream<Image> apply(Stream<StoredFile> files) {
+            Prefetch images = new Prefetch(files.iterator());
+            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(images, Spliterator.ORDERED), false)
+                    .onClose(() -> images.requests.forEach(request -> request.image.cancel(true)));
+        }
+    }
+
+    /** Reads a file of an {@link ImageBag} and applies its steps. A damaged file is left as it is, to fail where it is used. */
+    record OfPipeline(List<ImageStep> steps) implements Operation1<String, Image> {
+        @Override
+        public Image apply(String file) throws IOException {
+            Image image = Image.read(file);
+            return steps.isEmpty()
+                    ? image
+                    : Objects.requireNonNullElse(
+                            image.process(read -> read.with(steps.toArray(ImageStep[]::new)))
+                                    .value(),
+                            image);
+        }
+    }
+
+    /** Applies the steps of an {@link ImageBag} to the result of a task. */
+    record OfRaster(String name, List<ImageStep> steps) implements Operation1<Raster, List<Image>> {
+        @Override
+        public List<Image> apply(Raster raster) {
+            return List.of(Image.of(name, raster).with(steps.toArray(ImageStep[]::new)));
+        }
+    }
+
+    private record Request(StoredFile file, Future<Image> image) {}
+
+    /** Reads remote files ahead of their use, in threads that start only if there are such files. */
+    private static final class Prefetch extends Feed<Image> {
+        private final Storage storage = Storage.guarded();
+        private final Deque<Request> requests = new ArrayDeque<>();
+        private final Feed<StoredFile> files;
+        private long bytesAhead;
+
+        Prefetch(Iterator<StoredFile> files) {
+            this.files = Feed.of(files);
+        }
+
+        @Override
+        protected @Nullable Image advance() throws Exception {
+            while (requests.size() <= MOST_AHEAD
+                    && files.hasNext()
+                    && Storage.isUrl(files.peek().url())
+                    && bytesAhead + files.peek().size() <= MOST_BYTES_AHEAD) {
+                StoredFile file = files.next();
+                bytesAhead += file.size();
+                FutureTask<Image> reading = new FutureTask<>(() -> Image.read(storage, file));
+                requests.add(new Request(file, reading));
+                DaemonThreads.start("akkord-image-read", reading);
+            }
+            if (requests.isEmpty()) {
+                return files.hasNext() ? Image.read(storage, files.next()) : end();
+            }
+            Request oldest = requests.remove();
+            bytesAhead -= oldest.file.size();
+            try {
+                return oldest.image.get();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof Error error) {
+                    throw error;
+                }
+                throw e.getCause() instanceof Exception cause ? cause : e;
+            }
+        }
+    }
+}

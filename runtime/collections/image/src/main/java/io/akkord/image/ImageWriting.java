@@ -1,0 +1,55 @@
+package io.akkord.image;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import io.akkord.image.raster.ImageException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import io.akkord.api.Operation1;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+/** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
+record ImageWriting(String folder, String ending, int quality, boolean overwrites)
+        implements Operation1<Image, Processed<Saved>> {
+
+    static final String NAME_ADVICE =
+            "keep the subdirectories of the images with Image.relativeTo, or rename them with Image.withName";
+
+    @Override
+    public Processed<Saved> apply(Image image) throws IOException {
+        String target = Storage.resolve(folder, OutputFiles.relativeStem(image.name()) + "." + ending);
+        OutputFiles.requireApart(List.of(target), List.of(image.name()));
+        byte[] encoded = image.encoded()
+                .decode(List.of(), picture -> picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality));
+        Storage storage = Storage.guarded();
+        if (overwrites) {
+            storage.write(target, Storage.Content.of(encoded));
+        } else if (!storage.createIfAbsent(target, Storage.Content.of(encoded)) && !holds(storage, target, encoded)) {
+            throw new ImageException("the image " + image.name() + " cannot be written, because " + target
+                    + " exists with other content; if that is from an earlier run, call overwriting(), and otherwise "
+                    + NAME_ADVICE);
+        }
+        return new Processed<>(image.name(), OutputFiles.saved(target, encoded), "");
+    }
+
+    private static boolean holds(Storage storage, String target, byte[] encoded) throws IOException {
+        StoredFile file = storage.stat(target);
+        return file.size() == encoded.length && Arrays.equals(storage.read(file, 0, encoded.length), encoded);
+    }
+
+    /** Returns the files, and fails if two different images went to one of them. */
+    static List<Saved> distinctFiles(List<Processed<Saved>> written) {
+        Map<String, Processed<Saved>> first = new HashMap<>();
+        for (Processed<Saved> each : written) {
+            Saved saved = Objects.requireNonNull(each.value());
+            Processed<Saved> other = first.putIfAbsent(saved.file(), each);
+            if (other != null && !saved.equals(other.value())) {
+                throw new ImageException("the images " + other.name() + " and " + each.name() + " were both written to "
+                        + saved.file() + "; " + NAME_ADVICE);
+            }
+        }
+        return written.stream().map(each -> Objects.requireNonNull(each.value())).toList();
+    }
+}
