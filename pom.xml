@@ -1093,6 +1093,7 @@
                 <include>io/akkord/learn/neighbours/*.java</include>
                 <include>io/akkord/learn/network/*.java</include>
                 <include>io/akkord/learn/onnx/*.java</include>
+                <include>io/akkord/learn/vision/*.java</include>
                 <include>io/akkord/learn/prepare/*.java</include>
                 <include>io/akkord/learn/search/*.java</include>
                 <include>io/akkord/learn/svm/*.java</include>

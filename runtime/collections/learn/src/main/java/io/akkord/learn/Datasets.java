@@ -1,5 +1,7 @@
 package io.akkord.learn;
 
+import io.akkord.learn.convert.ImageFiles;
+import io.akkord.storage.StoredFile;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -145,13 +147,17 @@ public final class Datasets {
      * <p>Each image becomes one row of pixel values from 0 to 1, in channel, height, width order. For classification,
      * place the images of each class in a separate subdirectory.
      *
-     * @param folder the path or URL of the directory
+     * @param folder the path or URL of the directory, or a glob pattern whose first wildcard is at the level of the classes
      * @param width the width in pixels to which every image is stretched
      * @param height the height in pixels to which every image is stretched
      * @return a builder that reads three color channels by default
      */
     public ImageData images(String folder, int width, int height) {
         return new ImageData(this, folder, new Pixels(3, height, width), Optional.empty());
+    }
+
+    List<StoredFile> listImages(String place) {
+        return ImageFiles.list(session, place);
     }
 
     long partitionBytes() {

@@ -37,6 +37,9 @@ record Description(
     /** The newest version. A model has it only if it has {@link Extras} or preprocesses images, which readers of the first version would ignore. */
     static final int VERSION = 2;
 
+    /** A model whose images need a channel order, a range, a letterbox or a filter has this version, which is the newest. */
+    static final int IMAGE_OPTIONS_VERSION = 3;
+
     static final int FIRST_VERSION = 1;
 
     /** Makes nothing fit. */
@@ -69,9 +72,9 @@ record Description(
                         url + " has a " + FILE + " of another program; specify a directory that Akkord has saved");
             }
             int version = tree.path("version").asInt();
-            if (version > VERSION) {
+            if (version > IMAGE_OPTIONS_VERSION) {
                 throw new LearnException(url + " has version " + version
-                        + " of the format, and this Akkord reads up to " + VERSION + "; use a newer one");
+                        + " of the format, and this Akkord reads up to " + IMAGE_OPTIONS_VERSION + "; use a newer one");
             }
             return JSON.treeToValue(tree, Description.class);
         } catch (JacksonException e) {

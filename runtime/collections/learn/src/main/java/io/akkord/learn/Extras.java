@@ -1,5 +1,6 @@
 package io.akkord.learn;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.model.Model;
@@ -8,12 +9,17 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings in {@code model.json} that any kind of model may have: which features are dates or times, and a decision threshold. */
+/**
+ * The settings in {@code model.json} that any kind of model may have: which features are dates or times, how
+ * images are decoded, and a decision threshold.
+ */
 final class Extras {
 
     static final String THRESHOLD = "decision-threshold";
 
     private static final String TIMES = "time-features";
+
+    private static final String IMAGE_BITS = "image-bits";
 
     record Threshold(String label, double probability) {}
 
@@ -24,6 +30,9 @@ final class Extras {
     /** Adds them to the model's own settings, and returns the version of the format that a reader needs. */
     static int write(Layout layout, Optional<ThresholdModel> threshold, ObjectNode settings) {
         layout.times().ifPresent(types -> settings.set(TIMES, Description.JSON.valueToTree(new Times(types))));
+        if (isOfImages(layout.shape(), layout.names())) {
+            settings.put(IMAGE_BITS, layout.imageBits().orElse(Short.SIZE));
+        }
         threshold.ifPresent(
                 it -> settings.set(THRESHOLD, Description.JSON.valueToTree(new Threshold(it.label(), it.threshold()))));
         return layout.times().isPresent() || threshold.isPresent() ? Description.VERSION : Description.FIRST_VERSION;
@@ -35,7 +44,15 @@ final class Extras {
                 saved.shape(),
                 saved.names(),
                 saved.texts(),
-                read(description, TIMES, Times.class).map(Times::types));
+                read(description, TIMES, Times.class).map(Times::types),
+                isOfImages(saved.shape(), saved.names())
+                        ? Optional.of(read(description, IMAGE_BITS, Integer.class).orElse(Byte.SIZE))
+                                .filter(bits -> bits != Short.SIZE)
+                        : Optional.empty());
+    }
+
+    private static boolean isOfImages(List<Integer> shape, List<String> names) {
+        return shape.size() == 3 && names.isEmpty() && (shape.get(0) == 1 || shape.get(0) == 3);
     }
 
     static Model withThreshold(Model model, Description description) throws IOException {

@@ -1,5 +1,6 @@
 package io.akkord.learn;
 
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.Task;
 import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.data.Dataset;
@@ -92,8 +93,12 @@ public final class ImageData {
     }
 
     private String classOf(StoredFile file) {
+        // A pattern's classes are the directories at the level of its first wildcard.
+        String root = file.url().startsWith(folder.replaceFirst("/*$", "/"))
+                ? folder
+                : folder.replaceFirst("(?s)/[^/]*[*?{\\[].*", "");
         String[] steps =
-                file.url().substring(folder.length()).replaceFirst("^/", "").split("/");
+                file.url().substring(root.length()).replaceFirst("^/", "").split("/");
         if (steps.length < 2) {
             throw new LearnException(
                     file.url() + " has no class; put each image into a subdirectory named after its class");
@@ -101,8 +106,20 @@ public final class ImageData {
         return steps[0];
     }
 
+    private Task<ImageFiles.Decoded> decoded(Optional<Task<Transform>> network, List<ImageFiles.Labelled> batch) {
+        boolean skips = onDamage.isPresent();
+        if (network.isEmpty()) {
+            return Task.call(ImageFiles::pixelsOf, pixels, batch, skips)
+                    .before(ClusterFeature.IMAGE_VALUES, () -> Task.call(ImageFiles::decode, pixels, batch, skips));
+        }
+        return Task.combine(ImageFiles::embeddingsOf, network.get(), Task.literal(batch), Task.literal(skips))
+                .before(
+                        ClusterFeature.IMAGE_VALUES,
+                        () -> Task.combine(ImageFiles::embed, network.get(), Task.literal(batch), Task.literal(skips)));
+    }
+
     private Dataset stored(Target target, Function<StoredFile, String> label) {
-        List<ImageFiles.Labelled> images = ImageFiles.below(folder).stream()
+        List<ImageFiles.Labelled> images = datasets.listImages(folder).stream()
                 .map(file -> new ImageFiles.Labelled(file, label.apply(file)))
                 .toList();
         Layout layout = embedding.map(layer -> Layout.ofShape(layer.width())).orElseGet(pixels::layout);
@@ -114,10 +131,7 @@ public final class ImageData {
                 .checkpointed());
         List<Task<Stored>> partitions = new ArrayList<>();
         for (List<ImageFiles.Labelled> batch : ImageFiles.batches(images, layout, datasets.partitionBytes())) {
-            Task<ImageFiles.Decoded> decoded = network.isPresent()
-                    ? Task.combine(
-                            ImageFiles::embed, network.get(), Task.literal(batch), Task.literal(onDamage.isPresent()))
-                    : Task.call(ImageFiles::decode, pixels, batch, onDamage.isPresent());
+            Task<ImageFiles.Decoded> decoded = decoded(network, batch);
             Task<Stored> stored = Stored.storing(
                     layout, target, Integer.toString(partitions.size()), decoded.map(ImageFiles.Decoded::examples));
             partitions.add(Task.combine(Stored::without, stored, decoded.map(ImageFiles.Decoded::damage)));

@@ -1,5 +1,12 @@
 package io.akkord.learn;
 
+import java.util.ArrayList;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.image.Image;
+import io.akkord.learn.convert.ImagePredictions;
+import io.akkord.learn.internal.image.ImageTable;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -61,8 +68,20 @@ public final class Inference {
     private final Layout layout;
     private final Target target;
     private final boolean withProbabilities;
+    private final OnDamage onDamage;
 
-    private Inference(Session session, Task<Model> model, Layout layout, Target target, boolean withProbabilities) {
+    private Inference(Session session, Task<Model> model, Layout layout, Target target) {
+        this(session, model, layout, target, false, OnDamage.FAIL);
+    }
+
+    private Inference(
+            Session session,
+            Task<Model> model,
+            Layout layout,
+            Target target,
+            boolean withProbabilities,
+            OnDamage onDamage) {
+        this.onDamage = onDamage;
         this.session = session;
         this.model = model;
         this.layout = layout;
@@ -72,7 +91,7 @@ public final class Inference {
 
     /** Prepares a fitted model for batch prediction by {@linkplain Session#scatter scattering} it. */
     public static Inference of(Session session, Model model) {
-        return new Inference(session, session.scatter(model), model.layout(), model.target(), false);
+        return new Inference(session, session.scatter(model), model.layout(), model.target());
     }
 
     /**
@@ -90,7 +109,7 @@ public final class Inference {
                 : session.submit(describing);
         Signature signature = graph.await();
         Task<Model> stored = kept == model ? model : Task.of(graph.id(), key, Model.class);
-        return new Inference(session, stored, signature.layout(), signature.target(), false);
+        return new Inference(session, stored, signature.layout(), signature.target());
     }
 
     /**
@@ -103,7 +122,15 @@ public final class Inference {
      */
     public Inference withProbabilities() {
         requireClasses();
-        return new Inference(session, model, layout, target, true);
+        return new Inference(session, model, layout, target, true, onDamage);
+    }
+
+    /**
+     * Returns a copy with the given policy for images that cannot be decoded. By default, such an image fails the job. With
+     * {@link OnDamage#SKIP}, its row has no prediction, and an additional column {@code error} gives the reason.
+     */
+    public Inference onDamage(OnDamage policy) {
+        return new Inference(session, model, layout, target, withProbabilities, policy);
     }
 
     /**
@@ -197,34 +224,60 @@ public final class Inference {
     }
 
     /**
-     * Returns a lazy table with the columns {@code file} and {@code prediction}. Images are stretched or cropped as the
-     * model requires.
+     * Returns a lazy table with the columns {@code file} and {@code prediction}. Images are stretched, cropped or
+     * letterboxed as the model requires.
      *
      * <p>The calling program lists the files immediately. Workers read the images in batches when the table is
      * computed, so their {@code akkord.files.allow} setting must permit the location.
      *
-     * @param url the path or URL of one image, or of a directory that is searched recursively
+     * @param url the path or URL of one image, a glob pattern, or a directory that is searched recursively
+     * @see #onDamage
      */
     public Table predictImages(String url) {
-        List<StoredFile> images = ImageFiles.below(url);
-        List<Column> file = TypeInference.columns(ImageFile.class, List.of());
-        Task<PredictionColumns> columns = Task.literal(columnsAfter(file));
-        return table(
-                file,
-                images.size(),
-                ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES).stream()
-                        .map(batch -> {
-                            List<ImageFile> names = batch.stream()
-                                    .map(image -> new ImageFile(image.url()))
-                                    .toList();
-                            Task<Partition> rows = Task.literal(
-                                    GivenRows.of(names, file, Long.MAX_VALUE).get(0));
-                            return Task.combine(
-                                    PredictionColumns::beside,
-                                    columns,
-                                    rows,
-                                    Task.combine(ImageFiles::predict, model, Task.literal(batch)));
-                        }));
+        List<StoredFile> images = ImageFiles.list(session, url);
+        ImagePredictions rows = imageRows();
+        List<Task<Partition>> partitions = new ArrayList<>();
+        for (List<StoredFile> batch : ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES)) {
+            Task<Partition> task = Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch));
+            partitions.add(
+                    onDamage == OnDamage.FAIL
+                            ? task.before(ClusterFeature.IMAGE_VALUES, () -> withEightBits(rows.predicted(), batch))
+                            : task);
+        }
+        return ImageTable.of(Tables.in(session), rows.columns(), partitions);
+    }
+
+    /**
+     * Returns a table like {@link #predictImages(String)} for the images of a bag, such as a list of files, the results of a
+     * pipeline, or crops. The column {@code file} has their names.
+     *
+     * @see Images#read(List)
+     * @see Images#read(ImageBag)
+     */
+    public Table predictImages(Bag<Image> images) {
+        ImagePredictions rows = imageRows();
+        return ImageTable.of(
+                Tables.in(session),
+                rows.columns(),
+                images.partitions().stream()
+                        .map(each -> Task.combine(ImagePredictions::ofImages, Task.literal(rows), model, each))
+                        .toList());
+    }
+
+    private ImagePredictions imageRows() {
+        Pixels.of(layout);
+        return new ImagePredictions(columnsAfter(List.of(ImageTable.FILE)), onDamage);
+    }
+
+    /** Returns the task that release 0.3 built for these files. */
+    private Task<Partition> withEightBits(PredictionColumns columns, List<StoredFile> batch) {
+        List<ImageFile> names =
+                batch.stream().map(image -> new ImageFile(image.url())).toList();
+        return Task.combine(
+                PredictionColumns::beside,
+                Task.literal(columns),
+                Task.<Partition>literal(GivenRows.of(names, columns.before(), Long.MAX_VALUE).get(0)),
+                Task.combine(ImageFiles::predict, model, Task.literal(batch)));
     }
 
     private Chunked byRows(Chunked array) {

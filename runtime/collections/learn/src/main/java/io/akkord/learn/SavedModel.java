@@ -1,5 +1,6 @@
 package io.akkord.learn;
 
+import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.learn.convert.ModelParts;
@@ -56,6 +57,9 @@ record SavedModel(Description description, Map<String, byte[]> files) {
         int version = Extras.write(layout, prepared.threshold(), settings);
         if (prepared.core() instanceof OnnxModel network && network.images().isPresent()) {
             version = Description.VERSION;
+        }
+        if (whole.imagePreprocessing().filter(SavedPreprocessing::hasOptions).isPresent()) {
+            version = Description.IMAGE_OPTIONS_VERSION;
         }
         Map<String, String> checksums = new TreeMap<>();
         files.forEach((name, content) -> checksums.put(name, Digests.of(content)));

@@ -1,5 +1,6 @@
 package io.akkord.learn.convert;
 
+import java.util.Arrays;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Predictions;
@@ -91,6 +92,23 @@ public record PredictionColumns(List<Column> before, Target target, boolean hasP
         for (int i = 0; i < classes; i++) {
             columns.get(i + 1).addDouble(predictions.probabilities()[row * classes + i]);
         }
+    }
+
+    /** Returns the values of the added columns for each row. */
+    List<List<?>> cells(Predictions predictions) {
+        if (hasProbabilities) {
+            requireProbabilities(predictions);
+        }
+        int classes = hasProbabilities ? target.classes().size() : 0;
+        List<List<?>> rows = new ArrayList<>();
+        for (int row = 0; row < predictions.count(); row++) {
+            List<Object> cells = new ArrayList<>();
+            cells.add(target.hasClasses() ? predictions.label(row) : (Object) predictions.values()[row]);
+            Arrays.stream(predictions.probabilities(), row * classes, (row + 1) * classes)
+                    .forEach(cells::add);
+            rows.add(cells);
+        }
+        return rows;
     }
 
     private static Set<Integer> places(List<Column> columns) {

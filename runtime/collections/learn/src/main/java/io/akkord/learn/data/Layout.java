@@ -21,9 +21,20 @@ import java.util.stream.Stream;
  * @param texts the names of the string features
  * @param times the original type of each temporal feature by name: {@code DATE} or {@code TIMESTAMP} for seconds since
  *     1970, and {@code TIME} for seconds since midnight
+ * @param imageBits 8 for a model that release 0.3 or earlier saved, whose images are decoded as they were then: at full
+ *     size, and with the upper 8 bits of each sample
  */
 public record Layout(
-        List<Integer> shape, List<String> names, List<String> texts, @Added Optional<Map<String, String>> times) {
+        List<Integer> shape,
+        List<String> names,
+        List<String> texts,
+        @Added Optional<Map<String, String>> times,
+        @Added Optional<Integer> imageBits) {
+
+    /** Creates a layout whose images, if it has any, keep all their bits. */
+    public Layout(List<Integer> shape, List<String> names, List<String> texts, Optional<Map<String, String>> times) {
+        this(shape, names, texts, times, Optional.empty());
+    }
 
     /** Creates a layout without temporal features. */
     public Layout(List<Integer> shape, List<String> names, List<String> texts) {

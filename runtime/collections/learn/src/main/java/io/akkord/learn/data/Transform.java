@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import java.util.Optional;
 /**
  * Represents a fitted preprocessing step, which derives new features from each row. Implementations must be records,
  * because transforms are sent to workers and saved with models.
@@ -32,5 +33,10 @@ public interface Transform {
      */
     default double storedPerRow(double given) {
         return layout().width();
+    }
+
+    /** Returns how an image must be prepared, if this step is a pretrained network that takes pixels. */
+    default Optional<ImagePreprocessing> imagePreprocessing() {
+        return Optional.empty();
     }
 }

@@ -1,8 +1,9 @@
 package io.akkord.learn.evaluate;
 
+import io.akkord.learn.data.ImagePreprocessing;
+import java.util.Optional;
 import io.akkord.api.Internal;
 import io.akkord.learn.convert.FeatureMatch;
-import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.convert.LabelMatch;
 import io.akkord.learn.convert.RefusedRow;
 import io.akkord.learn.data.Dataset;
@@ -59,9 +60,11 @@ public record Judge(Layout layout, Target target) {
     /** Refuses a model whose features or labels the rows do not have. */
     FeatureMatch match(Model model) {
         FeatureMatch match = FeatureMatch.of(model, layout);
-        if (ImageFiles.shorterSide(model) > 0) {
-            throw new LearnException(
-                    "the model crops its images, but those of a dataset are stretched, so the scores would not be those of its predictions;"
+        Optional<ImagePreprocessing> images = model.imagePreprocessing();
+        boolean pads = images.flatMap(ImagePreprocessing::letterbox).isPresent();
+        if (pads || images.filter(input -> input.shorterSide() > 0).isPresent()) {
+            throw new LearnException("the model " + (pads ? "letterboxes" : "crops")
+                    + " its images, but those of a dataset are stretched, so the scores would not be those of its predictions;"
                             + " compare the labels of Inference.predictImages, or use withResize(0) to evaluate it on the rows as they are");
         }
         Target fitted = model.target();

@@ -1,5 +1,7 @@
 package io.akkord.learn.model;
 
+import io.akkord.image.Image;
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
@@ -54,11 +56,16 @@ public interface Model {
         return Optional.empty();
     }
 
+    /** Returns how images are prepared for this model. If the result is empty, they are stretched to its size. */
+    default Optional<ImagePreprocessing> imagePreprocessing() {
+        return Optional.empty();
+    }
+
     /**
      * Loads the model as a thread-safe function for repeated predictions. Close the function to release its resources.
      */
     default ModelFunction function() {
-        return new ModelFunction(layout(), target(), predictor());
+        return new ModelFunction(layout(), target(), imagePreprocessing(), predictor());
     }
 
     /**
@@ -71,6 +78,18 @@ public interface Model {
     default Predictions predict(Rows rows) {
         try (ModelFunction function = function()) {
             return function.apply(rows);
+        }
+    }
+
+    /**
+     * Predicts one image of any size, which is prepared in the same way as by {@code Inference.predictImages}.
+     *
+     * @throws io.akkord.learn.data.LearnException if the model does not take images
+     * @throws io.akkord.image.raster.ImageException if the image is damaged
+     */
+    default Predictions predict(Image image) {
+        try (ModelFunction function = function()) {
+            return function.apply(image);
         }
     }
 }

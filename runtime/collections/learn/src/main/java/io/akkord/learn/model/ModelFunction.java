@@ -1,5 +1,10 @@
 package io.akkord.learn.model;
 
+import io.akkord.learn.internal.image.FittedImage;
+import io.akkord.image.Image;
+import io.akkord.learn.data.ImagePreprocessing;
+import java.util.Optional;
+import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
@@ -15,14 +20,21 @@ public final class ModelFunction implements Function<Rows, Predictions>, AutoClo
 
     private final Layout layout;
     private final Target target;
+    private final Optional<ImagePreprocessing> images;
     private final Predictor predictor;
     private final ReadWriteLock use = new ReentrantReadWriteLock();
     private boolean closed;
 
-    ModelFunction(Layout layout, Target target, Predictor predictor) {
+    ModelFunction(Layout layout, Target target, Optional<ImagePreprocessing> images, Predictor predictor) {
         this.layout = layout;
         this.target = target;
+        this.images = images;
         this.predictor = predictor;
+    }
+
+    /** Predicts one image of any size, like {@link Model#predict(Image)}. */
+    public Predictions apply(Image image) {
+        return apply(Rows.of(FittedImage.row(image, Pixels.of(layout), images)));
     }
 
     @Override

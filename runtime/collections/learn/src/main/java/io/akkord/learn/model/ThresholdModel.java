@@ -1,5 +1,6 @@
 package io.akkord.learn.model;
 
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
@@ -57,6 +58,11 @@ public record ThresholdModel(Model model, String label, double threshold) implem
     }
 
     /** Writes only the wrapped model, because the threshold is saved separately. */
+    @Override
+    public Optional<ImagePreprocessing> imagePreprocessing() {
+        return model.imagePreprocessing();
+    }
+
     @Override
     public void write(ModelWriter out) throws IOException {
         model.write(out);

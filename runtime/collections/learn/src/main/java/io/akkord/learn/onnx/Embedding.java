@@ -1,5 +1,7 @@
 package io.akkord.learn.onnx;
 
+import io.akkord.learn.onnx.internal.DeclaredPixels;
+import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.Dataset;
@@ -46,8 +48,10 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
     public static Embedding of(String url, String layer, ImagePreprocessing images) {
         String place = Storage.absolute(url);
         return Recorded.value("the layer " + layer + " of " + place, () -> {
-            LayerFeatures features = LayerFeatures.of(LayerSource.cut(place, layer), images);
-            return new Embedding(place, layer, images, features.digest(), features.width());
+            byte[] network = LayerSource.cut(place, layer);
+            LayerFeatures features =
+                    LayerFeatures.of(network, DeclaredPixels.of(new OnnxFile(network)).complete(images));
+            return new Embedding(place, layer, features.images(), features.digest(), features.width());
         });
     }
 
@@ -57,7 +61,7 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
      */
     @Override
     public Task<Transform> fit(Dataset data) {
-        if (images.shorterSide() > 0) {
+        if (images.shorterSide() > 0 || images.letterbox().isPresent()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the embedding does not crop, because the dataset has already stretched its images;"

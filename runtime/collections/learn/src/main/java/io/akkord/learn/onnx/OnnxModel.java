@@ -1,5 +1,7 @@
 package io.akkord.learn.onnx;
 
+import io.akkord.learn.onnx.internal.DeclaredPixels;
+import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -28,7 +30,8 @@ import java.util.Optional;
  * Runs a self-contained ONNX file, which Akkord trained or another tool exported.
  *
  * <p>If the file has a label output, that output determines the class. The first floating-point output provides one
- * value per row, or one value per class. Arrays are shared rather than copied, so do not modify them.
+ * value per row, or one value per class. For detectors and other networks, use {@link OnnxNetwork}.
+ * Arrays are shared rather than copied, so do not modify them.
  *
  * <pre>{@code
  * Model classifier = OnnxModel.of(Files.readAllBytes(Path.of("resnet.onnx")))
@@ -53,7 +56,6 @@ public record OnnxModel(
         implements Model, Exportable {
     private static final String FILE = "model.onnx";
     private static final String SOFTMAX = "softmax";
-    private static final String IMAGES = "images";
     private static final String CURVE = "learningCurve";
 
     /** Creates a model without image preprocessing or a learning curve. */
@@ -114,13 +116,14 @@ public record OnnxModel(
     /**
      * Returns a copy that accepts images with the given preprocessing. Input rows then use the
      * {@link io.akkord.learn.data.Pixels} format, even if the file expects channels last. The image size must match the
-     * file unless its dimensions are dynamic.
+     * file unless its dimensions are dynamic. A range or channel order that the file declares applies unless you set one.
      */
     public OnnxModel withImages(ImagePreprocessing preprocessing) {
         OnnxJar.require();
-        Optional<ImagePreprocessing> given = Optional.of(preprocessing);
+        OnnxFile file = new OnnxFile(bytes);
+        Optional<ImagePreprocessing> given = Optional.of(DeclaredPixels.of(file).complete(preprocessing));
         return new OnnxModel(
-                OnnxSignature.of(new OnnxFile(bytes), given).layout(),
+                OnnxSignature.of(file, given).layout(),
                 target,
                 bytes,
                 givesScores,
@@ -153,6 +156,11 @@ public record OnnxModel(
     }
 
     @Override
+    public Optional<ImagePreprocessing> imagePreprocessing() {
+        return images;
+    }
+
+    @Override
     public Predictor predictor() {
         OnnxJar.require();
         return new OnnxPredictor(this, new OnnxFile(bytes), givesScores, images);
@@ -178,7 +186,7 @@ public record OnnxModel(
 
     private void writeWith(byte[] file, ModelWriter out) throws IOException {
         out.setting(SOFTMAX, givesScores);
-        images.ifPresent(value -> out.setting(IMAGES, value));
+        images.ifPresent(value -> SavedPreprocessing.write(value, out));
         learningCurve.ifPresent(value -> out.setting(CURVE, value));
         out.file(FILE, file);
     }
@@ -190,11 +198,7 @@ public record OnnxModel(
                 in.target(),
                 OnnxEdits.unmarked(new OnnxFile(in.file(FILE))),
                 in.setting(SOFTMAX, Boolean.class),
-                optional(in, IMAGES, ImagePreprocessing.class),
-                optional(in, CURVE, LearningCurve.class));
-    }
-
-    private static <T> Optional<T> optional(ModelReader in, String name, Class<T> type) {
-        return in.has(name) ? Optional.of(in.setting(name, type)) : Optional.empty();
+                SavedPreprocessing.isIn(in) ? Optional.of(SavedPreprocessing.read(in)) : Optional.empty(),
+                SavedPreprocessing.optional(in, CURVE, LearningCurve.class));
     }
 }

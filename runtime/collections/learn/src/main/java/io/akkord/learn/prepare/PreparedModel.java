@@ -1,5 +1,6 @@
 package io.akkord.learn.prepare;
 
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
@@ -60,6 +61,11 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
     }
 
     /** Writes only the wrapped model, because each step is saved separately. */
+    @Override
+    public Optional<ImagePreprocessing> imagePreprocessing() {
+        return steps.stream().findFirst().flatMap(Transform::imagePreprocessing).or(model::imagePreprocessing);
+    }
+
     @Override
     public void write(ModelWriter out) throws IOException {
         model.write(out);

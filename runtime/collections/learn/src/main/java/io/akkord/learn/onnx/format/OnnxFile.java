@@ -61,6 +61,11 @@ public final class OnnxFile {
         producers.remove("");
     }
 
+    /** Returns the bytes that were given, without copying them. */
+    public byte[] bytes() {
+        return model.bytes();
+    }
+
     EncodedMessage model() {
         return model;
     }

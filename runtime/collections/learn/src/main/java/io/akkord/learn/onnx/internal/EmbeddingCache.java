@@ -2,41 +2,18 @@ package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.fitting.Digests;
-import io.akkord.learn.onnx.format.OnnxFile;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Keeps a worker's latest networks loaded, and remembers what they gave for the latest images, because learners read their rows
- * again in each pass. It changes no result.
- */
+/** Remembers what networks gave for the latest images, because learners read their rows again in each pass. It changes no result. */
 final class EmbeddingCache implements AutoCloseable {
-    private static final int MOST_NETWORKS = 2;
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
     private static final long BYTES_OF_A_KEY = 256;
 
     private record Key(String network, ImagePreprocessing preprocessing, String image) {}
 
-    /** A session that is closed when the cache has dropped it and no thread runs it. */
-    private static final class Loaded {
-        private final OnnxSession session;
-        private final AtomicInteger users = new AtomicInteger(1);
-
-        Loaded(byte[] network) {
-            session = new OnnxSession(new OnnxFile(network));
-        }
-
-        void release() {
-            if (users.decrementAndGet() == 0) {
-                session.close();
-            }
-        }
-    }
-
-    private final Map<String, Loaded> networks = new LinkedHashMap<>();
     private final Map<Key, double[]> results = new LinkedHashMap<>();
     private long bytes;
 
@@ -44,11 +21,8 @@ final class EmbeddingCache implements AutoCloseable {
     double[] featuresOf(LayerFeatures layer, double[] image) {
         Key key = new Key(layer.digest(), layer.images(), Digests.of(image));
         return known(key).orElseGet(() -> {
-            Loaded loaded = acquire(layer);
-            try {
-                return remember(key, LayerFeatures.compute(loaded.session, layer.images(), image));
-            } finally {
-                loaded.release();
+            try (OnnxSession session = new OnnxSession(layer.network())) {
+                return remember(key, LayerFeatures.compute(session, layer.images(), image));
             }
         });
     }
@@ -71,15 +45,6 @@ final class EmbeddingCache implements AutoCloseable {
         return BYTES_OF_A_KEY + (long) features.length * Double.BYTES;
     }
 
-    private synchronized Loaded acquire(LayerFeatures layer) {
-        Loaded loaded = networks.computeIfAbsent(layer.digest(), digest -> new Loaded(layer.network()));
-        loaded.users.incrementAndGet();
-        if (networks.size() > MOST_NETWORKS) {
-            removeOldest(networks).release();
-        }
-        return loaded;
-    }
-
     private static <V> V removeOldest(Map<?, V> entries) {
         Iterator<V> values = entries.values().iterator();
         V oldest = values.next();
@@ -89,7 +54,7 @@ final class EmbeddingCache implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        networks.values().forEach(Loaded::release);
-        networks.clear();
+        results.clear();
+        bytes = 0;
     }
 }

@@ -1,5 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
+import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.Tensor;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
@@ -8,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Turns rows of {@link Pixels} into what the input of a pretrained network takes. */
-public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocessing preprocessing) {
+/** Turns rows of {@link Pixels}, or rasters, into what the input of a pretrained network takes. */
+public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type type, ImagePreprocessing preprocessing) {
 
     /** @param axes those that the file declares for one row, with -1 for an open one */
-    static ImageInput of(List<Integer> axes, ImagePreprocessing wanted) {
+    public static ImageInput of(List<Integer> axes, Tensor.Type type, ImagePreprocessing wanted) {
         if (!isImage(axes)) {
             throw new LearnException(
                     "the ONNX model takes rows of the shape " + axes
@@ -20,7 +22,7 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocess
         }
         boolean isLast = !isChannels(axes.get(0));
         ImageInput input =
-                new ImageInput(new Pixels(axes.get(isLast ? 2 : 0), wanted.height(), wanted.width()), isLast, wanted);
+                new ImageInput(new Pixels(axes.get(isLast ? 2 : 0), wanted.height(), wanted.width()), isLast, type, withRangeOf(type, wanted));
         if (IntStream.range(0, axes.size())
                 .anyMatch(i ->
                         axes.get(i) > 0 && !axes.get(i).equals(input.shape().get(i)))) {
@@ -31,6 +33,22 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocess
             throw new LearnException("the ONNX model expects grayscale images; give one mean and one deviation");
         }
         return input;
+    }
+
+    private static ImagePreprocessing withRangeOf(Tensor.Type type, ImagePreprocessing wanted) {
+        if (type.isFloating() || wanted.range().isPresent()) {
+            return wanted;
+        }
+        if (normalises(wanted)) {
+            throw new LearnException("the ONNX model takes pixels of the type " + type
+                    + ", which cannot hold normalized values; leave the normalization out, or give a range");
+        }
+        return type == Tensor.Type.INT8 ? wanted.withRange(-128, 127) : wanted.withRange(0, 255);
+    }
+
+    static boolean normalises(ImagePreprocessing images) {
+        return images.means().stream().anyMatch(mean -> mean != 0)
+                || images.deviations().stream().anyMatch(deviation -> deviation != 1);
     }
 
     /** Returns the size of the images that rows of this shape hold with their channels first or last, if they hold any. */
@@ -66,25 +84,79 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, ImagePreprocess
                 : pixels.layout().shape();
     }
 
+    /** How one color reaches the input: where its first value goes, and what a fraction of white becomes. */
+    private record Channel(int first, double black, double span, double mean, double deviation, boolean rounds) {
+        double valueOf(double fraction) {
+            double value = (black + fraction * span - mean) / deviation;
+            return rounds ? Math.rint(value) : value;
+        }
+    }
+
+    private Channel channel(int colour) {
+        boolean isBgr = preprocessing.channelOrder().equals(Optional.of(ImagePreprocessing.ChannelOrder.BGR));
+        int position = isBgr ? pixels.channels() - 1 - colour : colour;
+        ImagePreprocessing.Range range = preprocessing.range().orElse(new ImagePreprocessing.Range(0, 1));
+        int index = colour % preprocessing.means().size();
+        return new Channel(
+                hasChannelsLast ? position : position * area(),
+                range.black(),
+                range.white() - range.black(),
+                preprocessing.means().get(index),
+                preprocessing.deviations().get(index),
+                !type.isFloating());
+    }
+
+    private int area() {
+        return pixels.height() * pixels.width();
+    }
+
+    private int stride() {
+        return hasChannelsLast ? pixels.channels() : 1;
+    }
+
     Rows normalised(Rows rows) {
-        int area = pixels.height() * pixels.width();
-        int channels = pixels.channels();
+        int area = area();
+        int stride = stride();
         double[] all = Rows.allocate(rows.count(), rows.width());
-        for (int channel = 0; channel < channels; channel++) {
-            double mean =
-                    preprocessing.means().get(channel % preprocessing.means().size());
-            double deviation = preprocessing
-                    .deviations()
-                    .get(channel % preprocessing.means().size());
+        for (int colour = 0; colour < pixels.channels(); colour++) {
+            Channel channel = channel(colour);
             for (int row = 0; row < rows.count(); row++) {
                 for (int pixel = 0; pixel < area; pixel++) {
-                    int from = channel * area + pixel;
-                    int to = hasChannelsLast ? pixel * channels + channel : from;
-                    all[row * rows.width() + to] = (checked(rows.at(row, from)) - mean) / deviation;
+                    all[row * rows.width() + channel.first + pixel * stride] =
+                            channel.valueOf(checked(rows.at(row, colour * area + pixel)));
                 }
             }
         }
         return Rows.of(rows.count(), rows.width(), all);
+    }
+
+    /** Returns a batch of the given length, in which the last image fills the remaining places. */
+    public Tensor tensor(List<Raster> images, int length) {
+        int width = pixels.channels() * area();
+        float[] all = new float[Math.multiplyExact(length, width)];
+        for (int i = 0; i < length; i++) {
+            for (int colour = 0; colour < pixels.channels(); colour++) {
+                fill(images.get(Math.min(i, images.size() - 1)), colour, all, i * width);
+            }
+        }
+        List<Integer> axes = shape();
+        return Tensor.of(all, length, axes.get(0), axes.get(1), axes.get(2));
+    }
+
+    private void fill(Raster image, int colour, float[] all, int offset) {
+        Channel channel = channel(colour);
+        float[] values = new float[1 << image.bits()];
+        for (int level = 0; level < values.length; level++) {
+            values[level] = (float) channel.valueOf(level / (values.length - 1.0));
+        }
+        byte[] high = image.pixels();
+        byte[] low = image.lowBytes().orElse(null);
+        int step = image.channels();
+        int stride = stride();
+        for (int from = colour % step, to = offset + channel.first; from < high.length; from += step, to += stride) {
+            int level = high[from] & 0xff;
+            all[to] = values[low == null ? level : level << Byte.SIZE | (low[from] & 0xff)];
+        }
     }
 
     private static double checked(double sample) {

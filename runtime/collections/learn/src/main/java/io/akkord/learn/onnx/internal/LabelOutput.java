@@ -7,7 +7,6 @@ import ai.onnxruntime.TensorInfo;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.learn.onnx.format.OnnxNode;
-import java.lang.reflect.Array;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -94,15 +93,9 @@ record LabelOutput(String name, List<String> classes, Map<String, Integer> indic
 
     /** Returns the index of each row's class. */
     double[] read(OrtSession.Result result) throws OrtException {
-        return elements(result.get(name).orElseThrow().getValue())
+        return OrtTensors.elements(result.get(name).orElseThrow().getValue())
                 .mapToDouble(this::indexOf)
                 .toArray();
-    }
-
-    private static Stream<String> elements(Object value) {
-        return value.getClass().isArray()
-                ? IntStream.range(0, Array.getLength(value)).boxed().flatMap(i -> elements(Array.get(value, i)))
-                : Stream.of(value.toString());
     }
 
     private int indexOf(String value) {

@@ -1,5 +1,6 @@
 package io.akkord.learn.onnx.internal;
 
+import java.util.Arrays;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -11,7 +12,6 @@ import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.onnx.format.OnnxCheck;
-import io.akkord.learn.onnx.format.OnnxFile;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -25,7 +25,6 @@ import java.util.Optional;
 public record LayerFeatures(byte[] network, String digest, ImagePreprocessing images, Pixels pixels, int width)
         implements Transform {
     private static final String FILE = "network.onnx";
-    private static final String IMAGES = "images";
 
     public LayerFeatures {
         OnnxCheck.requireSelfContained(network);
@@ -35,7 +34,7 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     public static LayerFeatures of(byte[] network, ImagePreprocessing images) {
         OnnxCheck.requireSelfContained(network);
         OnnxJar.require();
-        try (OnnxSession session = new OnnxSession(new OnnxFile(network))) {
+        try (OnnxSession session = new OnnxSession(network)) {
             Layout layout = session.inputs(Optional.of(images)).layout();
             int width = compute(session, images, new double[layout.width()]).length;
             return new LayerFeatures(network, Digests.of(network), images, Pixels.of(layout), width);
@@ -48,7 +47,7 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     }
 
     private LayerFeatures taking(Pixels given) {
-        if (!pixels.equals(given)) {
+        if (!pixels.layout().equals(given.layout())) {
             throw new LearnException("the images have the shape "
                     + given.layout().shape() + ", but the embedding takes "
                     + pixels.layout().shape() + "; give the dataset these channels, this height and this width");
@@ -59,8 +58,14 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     /** Takes one image at a time, so that its last bits do not depend on the other rows. */
     static double[] compute(OnnxSession session, ImagePreprocessing images, double[] image) {
         ModelInputs inputs = session.inputs(Optional.of(images));
-        return session.run(
+        double[] batch = session.run(
                 inputs, Rows.of(1, image.length, image), inputs.layout(), result -> OnnxSession.numbers(result.get(0)));
+        return Arrays.copyOf(batch, batch.length / inputs.batchFor(1));
+    }
+
+    @Override
+    public Optional<ImagePreprocessing> imagePreprocessing() {
+        return Optional.of(images);
     }
 
     @Override
@@ -85,11 +90,11 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     }
 
     public void write(ModelWriter out) throws IOException {
-        out.setting(IMAGES, images);
+        SavedPreprocessing.write(images, out);
         out.file(FILE, network);
     }
 
     public static LayerFeatures read(ModelReader in) throws IOException {
-        return of(in.file(FILE), in.setting(IMAGES, ImagePreprocessing.class)).taking(Pixels.of(in.layout()));
+        return of(in.file(FILE), SavedPreprocessing.read(in)).taking(Pixels.of(in.layout()));
     }
 }

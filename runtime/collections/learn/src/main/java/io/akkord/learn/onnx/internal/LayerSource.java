@@ -21,9 +21,13 @@ public record LayerSource(String url, String digest, String layer) {
     private static final int CANDIDATES = 12;
     private static final long MOST_BYTES = 1 << 30;
 
-    /** Reads a network, and cuts it off after the node that has this name or gives the tensor of this name. */
+    /** Reads a network, and cuts it off after a layer. */
     public static byte[] cut(String url, String layer) {
-        byte[] bytes = read(url);
+        return cut(read(url), layer);
+    }
+
+    /** Cuts a network off after the node that has this name or gives the tensor of this name. */
+    public static byte[] cut(byte[] bytes, String layer) {
         OnnxCheck.requireSelfContained(bytes);
         OnnxFile file = new OnnxFile(bytes);
         String tensor = file.producerOf(layer).isPresent()
@@ -46,7 +50,7 @@ public record LayerSource(String url, String digest, String layer) {
         return features;
     }
 
-    private static byte[] read(String url) {
+    public static byte[] read(String url) {
         try {
             Storage storage = Storage.guarded();
             StoredFile file = storage.find(url)

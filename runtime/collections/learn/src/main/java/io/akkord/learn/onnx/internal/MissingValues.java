@@ -77,7 +77,7 @@ final class MissingValues {
                 IntStream.range(input.first(), input.first() + input.width()).toArray(),
                 input.shape().size() == 1);
         tensors.put(input.name(), reach);
-        if (!OnnxSession.isFloating(input.type())) {
+        if (!input.type().isFloating()) {
             end(reach, needed);
         }
     }

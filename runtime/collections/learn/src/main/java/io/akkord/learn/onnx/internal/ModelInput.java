@@ -1,16 +1,11 @@
 package io.akkord.learn.onnx.internal;
 
-import ai.onnxruntime.OnnxJavaType;
-import ai.onnxruntime.OnnxTensor;
-import ai.onnxruntime.OrtException;
+import io.akkord.learn.data.Tensor;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,20 +15,10 @@ import java.util.stream.Stream;
  * @param shape of one row; it is empty if the input has only the axis of rows
  * @param first the position of its first feature among the numbers, or among the texts
  */
-record ModelInput(String name, OnnxJavaType type, List<Integer> shape, int first) {
-    static final Set<OnnxJavaType> TYPES = Set.of(
-            OnnxJavaType.FLOAT,
-            OnnxJavaType.DOUBLE,
-            OnnxJavaType.INT64,
-            OnnxJavaType.INT32,
-            OnnxJavaType.BOOL,
-            OnnxJavaType.STRING);
-
-    /** A larger integer may have been rounded when it became a double. */
-    private static final long LARGEST_EXACT = (1L << 53) - 1;
+record ModelInput(String name, Tensor.Type type, List<Integer> shape, int first) {
 
     boolean isText() {
-        return type == OnnxJavaType.STRING;
+        return type == Tensor.Type.STRING;
     }
 
     int width() {
@@ -44,54 +29,36 @@ record ModelInput(String name, OnnxJavaType type, List<Integer> shape, int first
         return width() == 1 ? Stream.of(name) : IntStream.range(0, width()).mapToObj(i -> name + "_" + i);
     }
 
-    OnnxTensor tensor(Rows rows, Layout layout) throws OrtException {
-        long[] axes = Stream.concat(Stream.of(rows.count()), shape.stream())
-                .mapToLong(length -> length)
+    /** @param count the rows of the tensor, of which those beyond the given ones repeat the last */
+    Tensor tensor(Rows rows, int count, Layout layout) {
+        int[] axes = Stream.concat(Stream.of(count), shape.stream())
+                .mapToInt(length -> length)
                 .toArray();
         int width = width();
+        int last = rows.count() - 1;
         if (isText()) {
-            String[] texts = new String[rows.count() * width];
-            Arrays.setAll(texts, at -> rows.texts().get(first + at % width).get(at / width));
-            return OnnxTensor.createTensor(OnnxRuntime.environment(), texts, axes);
+            String[] texts = new String[count * width];
+            Arrays.setAll(texts, at -> rows.texts().get(first + at % width).get(Math.min(last, at / width)));
+            return Tensor.of(List.of(texts), axes);
         }
-        ByteBuffer out =
-                ByteBuffer.allocateDirect(rows.count() * width * type.size).order(ByteOrder.nativeOrder());
-        for (int row = 0; row < rows.count(); row++) {
+        double[] numbers = Rows.allocate(count, width);
+        for (int row = 0, at = 0; row < count; row++) {
             for (int column = first; column < first + width; column++) {
-                double number = rows.at(row, column);
-                if (!takes(number)) {
+                double number = rows.at(Math.min(last, row), column);
+                if (!type.holds(number) || (Double.isInfinite(number) && type != Tensor.Type.DOUBLE)) {
                     throw RowRefusals.of("\"" + layout.name(column) + "\" is " + number + " in a row, " + objection());
                 }
-                put(number, out);
+                numbers[at++] = number;
             }
         }
-        return OnnxTensor.createTensor(OnnxRuntime.environment(), out.flip(), axes, type);
-    }
-
-    private boolean takes(double number) {
-        return switch (type) {
-            case FLOAT -> !Float.isInfinite((float) number);
-            case INT64 -> number == Math.rint(number) && Math.abs(number) <= LARGEST_EXACT;
-            case INT32 -> number == (int) number;
-            case BOOL -> number == 0 || number == 1;
-            default -> true;
-        };
+        return Tensor.of(numbers, axes);
     }
 
     private String objection() {
-        return type == OnnxJavaType.FLOAT
-                ? "which is beyond the 32 bits of this model; scale it"
+        return type.isFloating()
+                ? "which is beyond the " + (type == Tensor.Type.FLOAT ? Float.SIZE : Short.SIZE)
+                        + " bits of this model; scale it"
                 : "which cannot be passed exactly to an input of type " + type
                         + "; correct the value, or export the model for floats";
-    }
-
-    private void put(double number, ByteBuffer out) {
-        switch (type) {
-            case FLOAT -> out.putFloat((float) number);
-            case INT64 -> out.putLong((long) number);
-            case INT32 -> out.putInt((int) number);
-            case BOOL -> out.put((byte) number);
-            default -> out.putDouble(number);
-        }
     }
 }

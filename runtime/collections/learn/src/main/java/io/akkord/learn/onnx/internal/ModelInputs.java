@@ -1,8 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
+import io.akkord.learn.data.Tensor;
 import ai.onnxruntime.NodeInfo;
-import ai.onnxruntime.OnnxJavaType;
-import ai.onnxruntime.TensorInfo;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -11,14 +10,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * How the features of a row are divided among the inputs of a file.
  *
- * @param takesOneRow whether the file was exported for one row at a time
+ * @param fixedRows the number of rows for which the file was exported, or 0 if it takes any number
  */
-record ModelInputs(List<ModelInput> all, boolean takesOneRow, Optional<ImageInput> image) {
+record ModelInputs(List<ModelInput> all, int fixedRows, Optional<ImageInput> image) {
 
     static ModelInputs of(Collection<NodeInfo> declared, Optional<ImagePreprocessing> images) {
         if (declared.isEmpty() || (images.isPresent() && declared.size() > 1)) {
@@ -27,38 +25,38 @@ record ModelInputs(List<ModelInput> all, boolean takesOneRow, Optional<ImageInpu
         }
         List<ModelInput> all = new ArrayList<>();
         Optional<ImageInput> image = Optional.empty();
-        boolean takesOneRow = false;
+        int fixedRows = 0;
         for (NodeInfo node : declared) {
-            if (!(node.getInfo() instanceof TensorInfo tensor)
-                    || !ModelInput.TYPES.contains(tensor.type)
-                    || tensor.getShape().length == 0
-                    || tensor.getShape()[0] > 1) {
+            Tensor.Type type = OrtTensors.typeOf(node.getInfo()).orElseThrow(() -> unsupported(node));
+            List<Integer> declaredShape = OrtTensors.spec(node).shape();
+            if (declaredShape.isEmpty() || (declaredShape.size() == 1 && declaredShape.get(0) > 1)) {
                 throw unsupported(node);
             }
-            List<Integer> axes = LongStream.of(tensor.getShape())
-                    .skip(1)
-                    .mapToObj(Math::toIntExact)
-                    .toList();
-            image = images.map(wanted -> ImageInput.of(axes, wanted));
+            List<Integer> axes = declaredShape.subList(1, declaredShape.size());
+            image = images.map(wanted -> ImageInput.of(axes, type, wanted));
             List<Integer> shape = image.map(ImageInput::shape).orElseGet(() -> ImageInput.withUsualSides(axes));
             if (shape.stream().anyMatch(length -> length < 1)) {
                 throw unsupported(node);
             }
-            boolean isText = tensor.type == OnnxJavaType.STRING;
+            boolean isText = type == Tensor.Type.STRING;
             int first = all.stream()
                     .filter(each -> each.isText() == isText)
                     .mapToInt(ModelInput::width)
                     .sum();
-            all.add(new ModelInput(node.getName(), tensor.type, shape, first));
-            takesOneRow |= tensor.getShape()[0] == 1;
+            all.add(new ModelInput(node.getName(), type, shape, first));
+            fixedRows = Math.max(fixedRows, declaredShape.get(0));
         }
-        return new ModelInputs(List.copyOf(all), takesOneRow, image);
+        return new ModelInputs(List.copyOf(all), fixedRows, image);
     }
 
     private static LearnException unsupported(NodeInfo node) {
         return new LearnException("the input \"" + node.getName() + "\" of the ONNX model is " + node.getInfo()
-                + "; export it for floats, doubles, integers of 32 or 64 bits, booleans or strings,"
-                + " with a first axis of rows that is dynamic or 1, and fixed other axes");
+                + "; export it with a first axis of rows and fixed other axes, or run it with OnnxNetwork");
+    }
+
+    /** Returns the length of the batch in which so many rows are passed. */
+    int batchFor(int rows) {
+        return Math.max(rows, fixedRows);
     }
 
     /** The numbers of a single input go by position. Otherwise features are named after their inputs. */

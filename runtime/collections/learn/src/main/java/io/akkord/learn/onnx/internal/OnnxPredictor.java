@@ -21,9 +21,6 @@ public final class OnnxPredictor implements Predictor {
     /** A text counts as so many numbers, because the graph may turn it into a dense row of its whole vocabulary. */
     private static final int NUMBERS_A_TEXT = 1 << 8;
 
-    /** How far from 1 probabilities of 32 bits may add up. */
-    private static final double ROUNDING = 1e-3;
-
     private final Model model;
     private final boolean softmax;
     private final OnnxSession session;
@@ -55,7 +52,7 @@ public final class OnnxPredictor implements Predictor {
     public Predictions predict(Rows rows) {
         missing.requireNeeded(rows, model.layout());
         int width = rows.width() + rows.texts().size() * NUMBERS_A_TEXT;
-        int atOnce = inputs.takesOneRow() ? 1 : Math.max(1, NUMBERS_A_CALL / width);
+        int atOnce = inputs.fixedRows() > 0 ? inputs.fixedRows() : Math.max(1, NUMBERS_A_CALL / width);
         return Predictions.joined(rows.slices(atOnce)
                 .map(slice -> texts.apply(slice, model.layout()))
                 .map(slice -> session.run(inputs, slice, model.layout(), result -> read(result, slice.count())))
@@ -74,7 +71,7 @@ public final class OnnxPredictor implements Predictor {
             if (softmax) {
                 Logits.softmax(row);
             } else {
-                normalise(row);
+                normalise(row, scores.orElseThrow().rounding());
             }
             System.arraycopy(row, 0, numbers, at, width);
         }
@@ -83,22 +80,22 @@ public final class OnnxPredictor implements Predictor {
                 : Predictions.mostProbable(target, numbers);
     }
 
-    private static double[] counted(double[] given, int rows, int width) {
-        if (given.length != (long) rows * width) {
-            throw new LearnException("the ONNX model gives " + given.length + " numbers for " + rows
+    private double[] counted(double[] given, int rows, int width) {
+        if (given.length != (long) inputs.batchFor(rows) * width) {
+            throw new LearnException("the ONNX model gives " + given.length + " numbers for " + inputs.batchFor(rows)
                     + " rows; export it so that it gives " + width + " for each");
         }
-        return given;
+        return Arrays.copyOf(given, rows * width);
     }
 
-    private static void normalise(double[] row) {
+    private static void normalise(double[] row, double rounding) {
         double sum = 0;
         double least = row[0];
         for (double value : row) {
             sum += value;
             least = Math.min(least, value);
         }
-        if (least < -ROUNDING || Math.abs(sum - 1) > ROUNDING) {
+        if (least < -rounding || Math.abs(sum - 1) > rounding) {
             throw new LearnException("the outputs of the ONNX model are not probabilities: their sum is " + (float) sum
                     + " and the least is " + (float) least
                     + "; if they are logits, call withSoftmax() or give --softmax");

@@ -1,110 +1,112 @@
 package io.akkord.learn.onnx.internal;
 
-import ai.onnxruntime.NodeInfo;
-import ai.onnxruntime.OnnxJavaType;
-import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OnnxValue;
-import ai.onnxruntime.OrtException;
-import ai.onnxruntime.OrtSession;
-import ai.onnxruntime.TensorInfo;
-import com.sun.jna.Platform;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import io.akkord.learn.fitting.Digests;
+import java.util.stream.DoubleStream;
+import java.util.HashMap;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.Rows;
-import io.akkord.learn.onnx.format.OnnxEdits;
-import io.akkord.learn.onnx.format.OnnxFile;
-import java.nio.FloatBuffer;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import ai.onnxruntime.NodeInfo;
+import io.akkord.learn.onnx.format.OnnxFile;
+import ai.onnxruntime.OnnxTensor;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.stream.DoubleStream;
+import ai.onnxruntime.OrtException;
+import java.util.function.Supplier;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.learn.data.Tensor;
+import ai.onnxruntime.TensorInfo;
+import java.util.concurrent.TimeUnit;
+import java.util.WeakHashMap;
+import io.akkord.learn.data.Rows;
 
-/** A file that is loaded into ONNX Runtime. */
-final class OnnxSession implements AutoCloseable {
-    private static final int LONGEST_MESSAGE = 600;
+/** One use of a network that the worker has loaded. Closing it leaves the network loaded for the next use. */
+public final class OnnxSession implements AutoCloseable {
+    private static final int IDLE_SECONDS = 30;
 
-    interface ResultReader<T> {
-        T read(OrtSession.Result result) throws OrtException;
+    /** The keys are compared by identity, so a file that is used again is not hashed again. */
+    private static final Map<byte[], String> DIGESTS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private record Shared(LoadedNetworks<LoadedNetwork> networks) implements AutoCloseable {
+        Shared() {
+            this(new LoadedNetworks<>(CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)));
+        }
+
+        @Override
+        public void close() {
+            networks.close();
+        }
     }
 
-    private final OrtSession session;
+    private final LoadedNetworks<LoadedNetwork> networks;
+    private final LoadedNetworks.Entry<LoadedNetwork> entry;
 
     OnnxSession(OnnxFile file) {
-        try {
-            session = OnnxRuntime.open(OnnxEdits.runnable(file, Platform.isLinux() ? "C.UTF-8" : "en_US.UTF-8"));
-        } catch (OrtException refused) {
-            throw failure("ONNX Runtime rejected the model", refused);
+        this(digestOf(file.bytes()), () -> file);
+    }
+
+    OnnxSession(byte[] file) {
+        this(digestOf(file), () -> new OnnxFile(file));
+    }
+
+    /** @param key identifies the contents of the file, which is read only if it is not loaded */
+    public OnnxSession(String key, Supplier<OnnxFile> file) {
+        networks = TaskEnvironment.current().shared(Shared.class, Shared::new).networks();
+        entry = networks.acquire(key, () -> new LoadedNetwork(file.get()));
+    }
+
+    private static String digestOf(byte[] file) {
+        String known = DIGESTS.get(file);
+        if (known == null) {
+            known = Digests.of(file);
+            DIGESTS.put(file, known);
         }
+        return known;
+    }
+
+    public LoadedNetwork network() {
+        return entry.network();
     }
 
     ModelInputs inputs(Optional<ImagePreprocessing> images) {
-        try {
-            return ModelInputs.of(session.getInputInfo().values(), images);
-        } catch (OrtException failed) {
-            throw failure("the inputs of the ONNX model cannot be read", failed);
-        }
+        return ModelInputs.of(network().inputNodes(), images);
     }
 
     /** Returns the outputs that are tensors, in their order. */
     Map<String, TensorInfo> outputs() {
-        try {
-            Map<String, TensorInfo> tensors = new LinkedHashMap<>();
-            for (NodeInfo output : session.getOutputInfo().values()) {
-                if (output.getInfo() instanceof TensorInfo tensor) {
-                    tensors.put(output.getName(), tensor);
-                }
+        Map<String, TensorInfo> tensors = new LinkedHashMap<>();
+        for (NodeInfo output : network().outputNodes()) {
+            if (output.getInfo() instanceof TensorInfo tensor) {
+                tensors.put(output.getName(), tensor);
             }
-            return tensors;
-        } catch (OrtException failed) {
-            throw failure("the outputs of the ONNX model cannot be read", failed);
         }
+        return tensors;
     }
 
-    /** Runs the model on dense rows. The layout names their features in errors. */
-    <T> T run(ModelInputs inputs, Rows rows, Layout layout, ResultReader<T> reader) {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException("the prediction was interrupted");
-        }
+    /** Runs the model on dense rows, of which the last is repeated to fill a fixed batch. The layout names their features in errors. */
+    <T> T run(ModelInputs inputs, Rows rows, Layout layout, LoadedNetwork.ResultReader<T> reader) {
         Rows given = inputs.preprocessed(rows);
-        Map<String, OnnxTensor> tensors = new HashMap<>();
-        try {
-            for (ModelInput input : inputs.all()) {
-                tensors.put(input.name(), input.tensor(given, layout));
-            }
-            try (OrtSession.Result result = session.run(tensors)) {
-                return reader.read(result);
-            }
-        } catch (OrtException failed) {
-            throw failure(
-                    String.valueOf(failed.getMessage()).contains("Unknown Category")
-                            ? "a row has a category that the ONNX model does not know; leave the row out, or export an encoder with handle_unknown=\"ignore\""
-                            : "the ONNX model fails",
-                    failed);
-        } finally {
-            tensors.values().forEach(OnnxTensor::close);
+        Map<String, Tensor> tensors = new HashMap<>();
+        for (ModelInput input : inputs.all()) {
+            tensors.put(input.name(), input.tensor(given, inputs.batchFor(rows.count()), layout));
         }
+        return network().run(tensors, reader);
     }
 
-    static boolean isFloating(OnnxJavaType type) {
-        return type == OnnxJavaType.FLOAT || type == OnnxJavaType.DOUBLE;
+    static boolean isFloating(TensorInfo tensor) {
+        return OrtTensors.typeOf(tensor).filter(Tensor.Type::isFloating).isPresent();
     }
 
-    /** Reads an output of floats or doubles, which must be finite. */
-    static double[] numbers(OnnxValue output) {
-        if (!(output instanceof OnnxTensor tensor) || !isFloating(tensor.getInfo().type)) {
+    /** Reads an output of floating-point numbers, which must be finite. */
+    static double[] numbers(OnnxValue output) throws OrtException {
+        if (!(output instanceof OnnxTensor tensor) || !isFloating(tensor.getInfo())) {
             throw new LearnException("the ONNX model gives " + output.getInfo() + "; choose a layer that gives floats");
         }
-        double[] numbers = new double[Math.toIntExact(tensor.getInfo().getNumElements())];
-        if (tensor.getInfo().type == OnnxJavaType.DOUBLE) {
-            tensor.getDoubleBuffer().get(numbers);
-        } else {
-            FloatBuffer floats = tensor.getFloatBuffer();
-            Arrays.setAll(numbers, floats::get);
-        }
+        double[] numbers = OrtTensors.read("the output", tensor).doubles();
         if (!DoubleStream.of(numbers).allMatch(Double::isFinite)) {
             throw new LearnException(
                     "the ONNX model gives a number that is not finite; give features of the size that it was fitted to");
@@ -112,18 +114,8 @@ final class OnnxSession implements AutoCloseable {
         return numbers;
     }
 
-    private static LearnException failure(String what, OrtException cause) {
-        String message = String.valueOf(cause.getMessage());
-        return new LearnException(
-                what + ": " + message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)), cause);
-    }
-
     @Override
     public void close() {
-        try {
-            session.close();
-        } catch (OrtException failed) {
-            throw failure("ONNX Runtime cannot close the model", failed);
-        }
+        networks.release(entry);
     }
 }

@@ -1,5 +1,8 @@
 package io.akkord.learn.onnx.internal;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import ai.onnxruntime.TensorInfo;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -23,8 +26,9 @@ public final class OnnxSignature {
         Map<String, TensorInfo> outputs = session.outputs();
         this.file = file;
         inputs = session.inputs(images);
+        requireOneResultPerRow(inputs, outputs);
         scores = ofKind(outputs, true)
-                .flatMap(output -> ScoreOutput.of(file, output.getKey(), output.getValue()).stream())
+                .flatMap(output -> ScoreOutput.of(file, output.getKey(), output.getValue(), inputs.fixedRows()).stream())
                 .findFirst();
         List<String> scored = scores.map(ScoreOutput::columns).orElse(List.of());
         label = ofKind(outputs, false)
@@ -41,7 +45,29 @@ public final class OnnxSignature {
     }
 
     private static Stream<Map.Entry<String, TensorInfo>> ofKind(Map<String, TensorInfo> outputs, boolean floating) {
-        return outputs.entrySet().stream().filter(output -> OnnxSession.isFloating(output.getValue().type) == floating);
+        return outputs.entrySet().stream().filter(output -> OnnxSession.isFloating(output.getValue()) == floating);
+    }
+
+    /**
+     * Refuses a network that takes images and gives maps or lists, as detectors and segmentation networks do. A classifier
+     * has one axis of classes in its first output, and no list of boxes among the others.
+     */
+    private static void requireOneResultPerRow(ModelInputs inputs, Map<String, TensorInfo> outputs) {
+        List<long[]> shapes =
+                ofKind(outputs, true).map(output -> output.getValue().getShape()).toList();
+        if (shapes.isEmpty() || inputs.all().stream().allMatch(input -> input.shape().size() < 2)) {
+            return;
+        }
+        long[] first = shapes.get(0);
+        long axes = LongStream.of(first).skip(1).filter(length -> length != 1).count();
+        boolean listsBoxes = shapes.stream().anyMatch(shape -> shape.length == 3 && shape[2] == 4);
+        if (axes > 1 || (shapes.size() > 1 && listsBoxes)) {
+            throw new LearnException("the ONNX model is not a classifier or a regressor, because it gives "
+                    + outputs.entrySet().stream()
+                            .map(output -> output.getKey() + Arrays.toString(output.getValue().getShape()))
+                            .collect(Collectors.joining(", "))
+                    + "; run it with OnnxNetwork and ImageModel, or with akkord predict --detect or --segment");
+        }
     }
 
     public Layout layout() {

@@ -1,5 +1,6 @@
 package io.akkord.learn.onnx.internal;
 
+import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
 import io.akkord.learn.onnx.format.OnnxFile;
@@ -15,8 +16,12 @@ import java.util.stream.LongStream;
  * @param columns the names of the numbers of a row: the keys of a ZipMap, or their positions
  * @param isRaw whether the graph shows that they are logits, margins or distances. This is not judged by the values, because then
  *     it would depend on the rows.
+ * @param rounding how far from 1 probabilities of its type may add up
  */
-record ScoreOutput(String name, List<String> columns, boolean isRaw) {
+record ScoreOutput(String name, List<String> columns, boolean isRaw, double rounding) {
+    private static final double ROUNDING = 1e-3;
+    private static final double ROUNDING_OF_16_BITS = 2e-2;
+
     private static final Set<String> GIVING_RAW = Set.of(
             "Add", "Conv", "Gemm", "Log", "LogSoftmax", "MatMul", "QGemm", "QLinearAdd", "QLinearMatMul", "Sqrt");
 
@@ -45,23 +50,27 @@ record ScoreOutput(String name, List<String> columns, boolean isRaw) {
             "Transpose",
             "ZipMap");
 
-    static Optional<ScoreOutput> of(OnnxFile file, String name, TensorInfo tensor) {
+    static Optional<ScoreOutput> of(OnnxFile file, String name, TensorInfo tensor, int fixedRows) {
         List<String> columns = file.producerOf(name)
                 .filter(node -> node.operator().equals("ZipMap"))
                 .map(LabelOutput::listedBy)
-                .orElseGet(() -> LabelOutput.numbered(widthOf(tensor.getShape())));
+                .orElseGet(() -> LabelOutput.numbered(widthOf(tensor.getShape(), fixedRows)));
         if (columns.isEmpty()) {
             return Optional.empty();
         }
-        boolean isRaw = file.sourcesOf(name, node -> KEEPING_RAW.contains(node.operator())).stream()
+        double rounding = tensor.type.size == Short.BYTES ? ROUNDING_OF_16_BITS : ROUNDING;
+        return Optional.of(new ScoreOutput(name, columns, isRaw(file, name), rounding));
+    }
+
+    static boolean isRaw(OnnxFile file, String output) {
+        return file.sourcesOf(output, node -> KEEPING_RAW.contains(node.operator())).stream()
                 .flatMap(source -> file.producerOf(source).stream())
                 .anyMatch(ScoreOutput::givesRaw);
-        return Optional.of(new ScoreOutput(name, columns, isRaw));
     }
 
     /** Returns 0 unless each row has a fixed number of elements. */
-    private static int widthOf(long[] axes) {
-        return axes.length == 0 || axes[0] > 1
+    private static int widthOf(long[] axes, int fixedRows) {
+        return axes.length == 0 || (axes[0] > 1 && axes[0] != fixedRows)
                 ? 0
                 : Math.toIntExact(LongStream.of(axes)
                         .skip(1)
@@ -81,7 +90,7 @@ record ScoreOutput(String name, List<String> columns, boolean isRaw) {
         };
     }
 
-    double[] read(OrtSession.Result result) {
+    double[] read(OrtSession.Result result) throws OrtException {
         return OnnxSession.numbers(result.get(name).orElseThrow());
     }
 }
