@@ -15,9 +15,8 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.array.Chunked;
+import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Create;
-import io.akkord.array.NumpyFiles;
-import io.akkord.array.ZarrArrays;
 import io.akkord.bag.Bags;
 import io.akkord.bag.Output;
 import io.akkord.image.Images;
@@ -75,6 +74,8 @@ class CollectionsInWorkflowsTest {
         CACHED_TABLE(20),
         BAG_FOLDER(21),
         NUMPY(6),
+        NAMED_ARRAY(6),
+        REFUSED_ARRAY(6),
         LARGE_IMAGE(48),
         IMAGE_DATASET(1),
         SAVED_MODEL(20),
@@ -239,8 +240,9 @@ class CollectionsInWorkflowsTest {
                     .size();
             case ARRAY -> {
                 Chunked square = Create.arange(4).reshape(2, 2).rechunk(1, 2);
-                session.compute(ZarrArrays.save(square.plus(square.transpose()), out, 3));
-                yield (long) ZarrArrays.open(out).sum().computeScalar(session);
+                ChunkedArrays arrays = ChunkedArrays.in(session);
+                arrays.writeZarr(square.plus(square.transpose()), out);
+                yield (long) arrays.zarr(out).sum().computeScalar(session);
             }
             case IMAGE -> {
                 saveImage(session, out);
@@ -282,8 +284,24 @@ class CollectionsInWorkflowsTest {
                 yield Bags.in(session).lines(out).count();
             }
             case NUMPY -> {
-                session.compute(NumpyFiles.saveStack(Create.arange(4).rechunk(2), out));
-                yield (long) NumpyFiles.openStack(out).sum().computeScalar(session);
+                ChunkedArrays arrays = ChunkedArrays.in(session);
+                arrays.writeNpyStack(Create.arange(4).rechunk(2), out);
+                yield (long) arrays.npyStack(out).sum().computeScalar(session);
+            }
+            case NAMED_ARRAY -> {
+                ChunkedArrays arrays = ChunkedArrays.in(session);
+                arrays.named("written").writeZarr(Create.arange(4).rechunk(2), out);
+                yield arrays.named("sum").compute(arrays.zarr(out).sum()).longs()[0];
+            }
+            case REFUSED_ARRAY -> {
+                ChunkedArrays arrays = ChunkedArrays.in(session);
+                arrays.writeZarr(Create.arange(4).rechunk(2), out);
+                try {
+                    arrays.writeZarr(arrays.zarr(out).plus(1), out);
+                    yield 0;
+                } catch (IllegalArgumentException overItsSource) {
+                    yield (long) arrays.zarr(out).sum().computeScalar(session);
+                }
             }
             case LARGE_IMAGE -> LargeImages.open(saveImage(session, out), 2).size();
             case IMAGE_DATASET -> {

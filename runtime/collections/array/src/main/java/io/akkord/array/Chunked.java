@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <p>Operations build an expression, and {@link #compute(Session)} runs a graph with tasks for the required chunks.
  * Chains of elementwise operations and a final reduction are fused into one pass over memory. Obtain arrays from
- * {@link Create}, {@link Randoms}, {@link NumpyFiles} or {@link ZarrArrays}.
+ * {@link Create} or {@link Randoms}, and open and write files with {@link ChunkedArrays}.
  *
  * <p>Shapes, types and broadcasting follow NumPy. Incompatible shapes cause an {@link IllegalArgumentException} when
  * you build the expression. Instances are immutable and thread-safe.
@@ -176,8 +176,9 @@ public final class Chunked
      * Computes the entire array and blocks until the result is available.
      *
      * <p>The result must fit into one Java array, although intermediate arrays may be larger than memory. Reduce or
-     * slice a larger result first, or write it with {@link ZarrArrays}. Each call submits a new graph, so use
-     * {@link #compute(Session, Chunked...)} to share work between results.
+     * slice a larger result first, or write it with {@link ChunkedArrays}. Each call submits a new graph, so use
+     * {@link #compute(Session, Chunked...)} to share work between results, or {@link ChunkedArrays#named} to resume
+     * after a crash.
      *
      * <pre>{@code
      * long[] squares = Create.arange(5).square().compute(akkord).longs();

@@ -8,6 +8,7 @@ import io.akkord.array.store.ArrayFile;
 import io.akkord.array.store.Npy;
 import io.akkord.array.store.NpyShape;
 import io.akkord.array.store.Npz;
+import io.akkord.array.store.Sources;
 import io.akkord.array.store.Stack;
 import io.akkord.array.store.StoredPart;
 import java.io.IOException;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * <p>Opening an {@code .npy} file reads only its header, and each chunk's task later reads its own part. The path or
  * URL must therefore identify the same file on all workers and be permitted by their {@code akkord.files.allow}
  * setting.
+ *
+ * <p>{@link ChunkedArrays} writes an array immediately. The {@code saveStack} methods here only return tasks for a graph
+ * of your own, and nothing is written until those tasks are computed.
  *
  * <pre>{@code
  * Chunked values = NumpyFiles.open("values.npy");
@@ -172,26 +176,32 @@ public final class NumpyFiles {
 
     /**
      * Returns tasks that save an array as numbered {@code .npy} files, with one file per chunk along the first axis.
-     * Chunks along other axes are merged.
+     * Chunks along other axes are merged. <b>Nothing is written until the tasks are computed.</b> Use
+     * {@link ChunkedArrays#writeNpyStack} to write immediately.
      *
      * <p>The writes are idempotent effects. Until all files are written, the directory contains either the previous
      * stack or no stack.
      *
-     * <p>Nothing is written until a session computes the tasks. Prefer {@link ZarrArrays} in object stores, where
-     * completing a stack copies every file to its final name.
+     * <p>Prefer {@link ZarrArrays} in object stores, where completing a stack copies every file to its final name.
      *
      * @param array an array with at least one axis
      * @param directory a directory that all workers share
      * @return one task per file, which returns the file's path once the entire stack is complete
-     * @throws IllegalArgumentException if the array is read from the stack in the same directory
+     * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
      * @see #openStack(Path)
      */
     public static List<Task<String>> saveStack(Chunked array, Path directory) {
         return saveStack(array, ArrayFile.of(directory).url());
     }
 
-    /** Returns tasks that save an array to a path or URL, like {@link #saveStack(Chunked, Path)}. */
+    /**
+     * Returns tasks that save an array to a path or URL, like {@link #saveStack(Chunked, Path)}. <b>Nothing is written
+     * until the tasks are computed.</b> Use {@link ChunkedArrays#writeNpyStack} to write immediately.
+     */
     public static List<Task<String>> saveStack(Chunked array, String url) {
+        if (array.rank() == 0) {
+            throw new IllegalArgumentException("a stack needs an array with at least one axis; call reshape(1) first");
+        }
         ArrayFile directory = ArrayFile.of(url);
         int[] chunk = new int[array.rank()];
         Arrays.fill(chunk, -1);

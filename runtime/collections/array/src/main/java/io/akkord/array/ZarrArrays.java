@@ -5,6 +5,7 @@ import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
 import io.akkord.array.store.ArrayFile;
+import io.akkord.array.store.Sources;
 import io.akkord.array.store.StoredPart;
 import io.akkord.array.store.Zarr;
 import io.akkord.array.store.ZarrMeta;
@@ -21,6 +22,9 @@ import java.util.List;
  * chunk becomes one chunk, except that shards above {@link Chunks#AUTO_BYTES} are divided. Arrays are written
  * uncompressed. A path or URL must identify the same directory on all workers and be permitted by their
  * {@code akkord.files.allow} setting.
+ *
+ * <p>{@link ChunkedArrays} writes an array immediately. The {@code save} methods here only return a task for a graph of
+ * your own, and nothing is written until that task is computed.
  *
  * <pre>{@code
  * Chunked temperature = ZarrArrays.open("temperature.zarr");
@@ -63,13 +67,13 @@ public final class ZarrArrays {
     }
 
     /**
-     * Returns a task that writes an array in Zarr format and returns the directory. The array is rechunked to the shape
-     * of its first chunk.
+     * Returns a task that writes an array in Zarr format and returns the directory. <b>Nothing is written until the task
+     * is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      *
      * <p>The writes are idempotent effects. An existing array in the directory is removed as soon as saving starts, and
      * the new array becomes visible after all its chunks are written.
      *
-     * <p>Nothing is written until a session computes the task. Each chunk is written uncompressed by a separate task,
+     * <p>The array is rechunked to the shape of its first chunk. Each chunk is written uncompressed by a separate task,
      * so the array may be larger than memory.
      *
      * @param array the array to write; rechunk it first to choose the stored chunk size
@@ -81,7 +85,10 @@ public final class ZarrArrays {
         return save(array, ArrayFile.of(directory), version);
     }
 
-    /** Returns a task that writes an array to a path or URL, like {@link #save(Chunked, Path, int)}. */
+    /**
+     * Returns a task that writes an array to a path or URL, like {@link #save(Chunked, Path, int)}. <b>Nothing is written
+     * until the task is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
+     */
     public static Task<String> save(Chunked array, String url, int version) {
         return save(array, ArrayFile.of(url), version);
     }

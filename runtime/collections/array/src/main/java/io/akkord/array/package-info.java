@@ -1,6 +1,6 @@
 /**
  * Provides lazy, chunked n-dimensional arrays that follow NumPy's rules for shapes and types. Start with
- * {@link io.akkord.array.Chunked}.
+ * {@link io.akkord.array.Chunked}, and with {@link io.akkord.array.ChunkedArrays} for files.
  *
  * <p>Applications need only this package. Expressions are immutable and thread-safe, and run when a session computes
  * them. The implementation uses native BLAS and LAPACK where available, and aircompressor for compressed files.

@@ -3,8 +3,8 @@ package io.akkord.samples.platforms;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.array.Chunked;
+import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Create;
-import io.akkord.array.ZarrArrays;
 import io.akkord.bag.Bags;
 import io.akkord.image.Images;
 import io.akkord.image.raster.Raster;
@@ -113,8 +113,9 @@ public final class CollectionsTour {
 
     private static Object array(Session session) {
         Chunked ones = Create.ones(200, 200).rechunk(100, 100);
-        session.compute(ZarrArrays.save(ones.matmul(ones), "product.zarr", 3));
-        return ZarrArrays.open("product.zarr").sum().computeScalar(session);
+        ChunkedArrays arrays = ChunkedArrays.in(session);
+        arrays.writeZarr(ones.matmul(ones), "product.zarr");
+        return arrays.zarr("product.zarr").sum().computeScalar(session);
     }
 
     private static Object images(Session session) {

@@ -1,8 +1,7 @@
-package io.akkord.array;
+package io.akkord.array.store;
 
 import io.akkord.api.Task;
-import io.akkord.array.store.ArrayFile;
-import io.akkord.array.store.StoredPart;
+import io.akkord.api.internal.Recorded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * The files that tasks read. An array must not be saved over them: each file is read when its task runs, so some would
  * have new content by then.
  */
-record Sources(Set<ArrayFile> files) {
+public record Sources(Set<ArrayFile> files) {
 
     private static final String NUMBERED = "\\d+\\.npy";
 
     /** Those of the tasks and of all that they need. */
-    static Sources of(Collection<? extends Task<?>> tasks) {
+    public static Sources of(Collection<? extends Task<?>> tasks) {
         Set<ArrayFile> files = new LinkedHashSet<>();
         Set<Task<?>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Task<?>> open = new ArrayDeque<>(tasks);
@@ -44,12 +44,8 @@ record Sources(Set<ArrayFile> files) {
     }
 
     /** Throws if a stack that is saved in the directory would replace one of them. */
-    void refuseStack(ArrayFile directory) {
-        for (ArrayFile file : files) {
-            if (isOfStack(file, directory)) {
-                throw refused(file, directory);
-            }
-        }
+    public void refuseStack(ArrayFile directory) {
+        refuse(directory, file -> isOfStack(file, directory));
     }
 
     private static boolean isOfStack(ArrayFile file, ArrayFile directory) {
@@ -64,12 +60,8 @@ record Sources(Set<ArrayFile> files) {
     }
 
     /** Throws if an array that is saved in the directory would replace chunks of one of them. */
-    void refuseZarr(ArrayFile directory) {
-        for (ArrayFile file : files) {
-            if (overlap(file, directory)) {
-                throw refused(file, directory);
-            }
-        }
+    public void refuseZarr(ArrayFile directory) {
+        refuse(directory, file -> overlap(file, directory));
     }
 
     private static boolean overlap(ArrayFile file, ArrayFile directory) {
@@ -81,6 +73,18 @@ record Sources(Set<ArrayFile> files) {
             return written.startsWith(read) || (read.startsWith(written) && !read.endsWith(".npy/"));
         }
         return Files.isDirectory(path) && (isWithin(path, folder) || isWithin(folder, path));
+    }
+
+    /** The verdict depends on which files exist, so it is recorded for a replay, which may find other files. */
+    private void refuse(ArrayFile directory, Predicate<ArrayFile> isReplaced) {
+        Recorded.value("the check of the destination " + directory.url(), () -> {
+            for (ArrayFile file : files) {
+                if (isReplaced.test(file)) {
+                    throw refused(file, directory);
+                }
+            }
+            return true;
+        });
     }
 
     private static IllegalArgumentException refused(ArrayFile source, ArrayFile directory) {

@@ -1,0 +1,155 @@
+package io.akkord.array;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens arrays from files, and computes and writes arrays in a session. Instances are immutable and thread-safe.
+ *
+ * <p>Opening an array returns a lazy {@link Chunked}, whereas computing and writing run a graph and block until it
+ * finishes. Arrays belong to no session, so those of {@link Create} and {@link Randoms} can be computed and written too.
+ * A path or URL must identify the same file in the calling program and on all workers, and be permitted by the workers'
+ * {@code akkord.files.allow} setting.
+ *
+ * <pre>{@code
+ * ChunkedArrays arrays = ChunkedArrays.in(akkord);
+ * Chunked temperature = arrays.zarr("temperature.zarr");
+ * arrays.writeZarr(temperature.mean(0), "mean.zarr");
+ * }</pre>
+ */
+public final class ChunkedArrays {
+
+    private final Session session;
+    private final @Nullable String graph;
+
+    private ChunkedArrays(Session session, @Nullable String graph) {
+        this.session = session;
+        this.graph = graph;
+    }
+
+    /**
+     * Returns an instance that computes and writes arrays in the given session.
+     *
+     * @param session the session, which must stay open until the last computation or write has finished
+     */
+    public static ChunkedArrays in(Session session) {
+        return new ChunkedArrays(session, null);
+    }
+
+    /**
+     * Returns a copy that runs one write or computation as a {@linkplain Session#compute(String, Task) named graph}. If
+     * the program is killed and makes the same call again, the graph resumes, and a write skips the chunks that are
+     * recorded as written.
+     *
+     * <p>Repeating a finished call returns its recorded result and writes nothing, even if the input files have other
+     * elements by now or the output was deleted. Another expression or destination under the same name causes a
+     * {@link io.akkord.api.GraphRejectedException}, so use a different name for each call.
+     *
+     * <pre>{@code
+     * ChunkedArrays.in(akkord).named("noise").writeZarr(Randoms.seeded(42).normal(1_000, 1_000), "noise.zarr");
+     * }</pre>
+     *
+     * @param graph the non-empty name of the graph
+     */
+    public ChunkedArrays named(String graph) {
+        return new ChunkedArrays(session, graph);
+    }
+
+    /**
+     * Opens a Zarr array of version 2 or 3, reading only its metadata.
+     *
+     * @param url the path or URL of the array's directory
+     * @throws IllegalArgumentException if the directory contains no array or uses an unsupported feature
+     * @see ZarrArrays
+     */
+    public Chunked zarr(String url) {
+        return ZarrArrays.open(url);
+    }
+
+    /**
+     * Opens an {@code .npy} file with chunks of about {@link Chunks#AUTO_BYTES}, reading only its header.
+     *
+     * @param url the path or URL of the file
+     * @see NumpyFiles#open(String, Chunks)
+     */
+    public Chunked npy(String url) {
+        return NumpyFiles.open(url);
+    }
+
+    /**
+     * Reads an array from an {@code .npz} archive immediately. The elements are sent with each graph that uses them.
+     *
+     * @param url the path or URL of the archive
+     * @param name the name of the array in the archive
+     */
+    public Chunked npz(String url, String name) {
+        return NumpyFiles.openArchive(url, name);
+    }
+
+    /**
+     * Opens the files {@code 0.npy}, {@code 1.npy} and so on as one array with a chunk per file, reading only their
+     * headers.
+     *
+     * @param url the path or URL of the directory
+     * @throws IllegalArgumentException if the directory has no such files or their numbering has a gap
+     * @see NumpyFiles#stack(String...)
+     */
+    public Chunked npyStack(String url) {
+        return NumpyFiles.openStack(url);
+    }
+
+    /**
+     * Computes an entire array like {@link Chunked#compute(Session)}, under the {@linkplain #named graph name} if there
+     * is one.
+     */
+    public Block compute(Chunked array) {
+        return run(array.task());
+    }
+
+    /** Writes an array in version 3 of the Zarr format, like {@link #writeZarr(Chunked, String, int)}. */
+    public void writeZarr(Chunked array, String url) {
+        writeZarr(array, url, 3);
+    }
+
+    /**
+     * Writes an array in Zarr format, and blocks until it is complete. Each chunk is written uncompressed by a separate
+     * task, so the array may be larger than memory.
+     *
+     * <p>An existing array in the directory is removed as soon as writing starts, and the new array becomes visible
+     * after all its chunks are written.
+     *
+     * @param array the array to write, whose first chunk determines the shape of the stored chunks
+     * @param url the path or URL of the array's directory
+     * @param version the Zarr format version, 2 or 3
+     * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
+     * @throws io.akkord.api.TaskFailedException if a chunk cannot be computed or written
+     * @see ZarrArrays#save(Chunked, String, int)
+     */
+    public void writeZarr(Chunked array, String url, int version) {
+        run(ZarrArrays.save(array, url, version));
+    }
+
+    /**
+     * Writes an array as the files {@code 0.npy}, {@code 1.npy} and so on, and blocks until all are complete. There is
+     * one file per chunk along the first axis, and chunks along other axes are merged.
+     *
+     * <p>An existing stack in the directory is replaced after all files are written. Prefer Zarr in object stores, where
+     * completing a stack copies every file to its final name.
+     *
+     * @param array an array with at least one axis
+     * @param url the path or URL of the directory
+     * @return the paths or URLs of the files, in the order of their numbers
+     * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
+     * @throws io.akkord.api.TaskFailedException if a chunk cannot be computed or written
+     * @see NumpyFiles#saveStack(Chunked, String)
+     */
+    public List<String> writeNpyStack(Chunked array, String url) {
+        return run(Task.gather(NumpyFiles.saveStack(array, url)));
+    }
+
+    private <T> T run(Task<T> task) {
+        return graph == null ? session.compute(task) : session.compute(graph, task);
+    }
+}
