@@ -1,13 +1,16 @@
 package io.akkord.stream;
 
+import io.akkord.api.Experimental;
 import io.akkord.api.Operation1;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.bag.file.RecordType;
 import io.akkord.bag.flow.Narrow;
+import io.akkord.bag.value.FileBytes;
 import io.akkord.stream.clock.Ticks;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.connect.SourceRecord;
+import io.akkord.stream.file.WholeFiles;
 import io.akkord.stream.internal.task.LookupTables;
 import io.akkord.stream.plan.Branch;
 import io.akkord.stream.plan.Decoders;
@@ -147,6 +150,19 @@ public final class Streams {
      */
     public <T> RecordStream<T> read(Source source, Operation1<byte[], T> decoder, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Own(Untyped.of(decoder)), Optional.of(Untyped.of(time))));
+    }
+
+    /**
+     * Returns a stream with the path or URL and the bytes of each file, timestamped with the time at which it is read.
+     *
+     * <p>The stream uses processing time: the wall clock closes its windows, and it cannot be rewound. For event time,
+     * pass the source to {@link #records(Source, Operation1, Operation1)} or {@link #read}.
+     *
+     * @param source the files, as returned by {@link io.akkord.stream.file.Folder#wholeFiles}
+     */
+    @Experimental
+    public RecordStream<FileBytes> files(WholeFiles source) {
+        return records(source, Decoders::file);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.Experimental;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Storage;
 import io.akkord.storage.store.Location;
@@ -12,7 +13,8 @@ import java.util.Map;
 
 /**
  * Reads the lines of the files in a directory and its subdirectories as a stream source, starting with the oldest
- * files. Local files may grow, and may be rotated and compressed. Blank lines are skipped.
+ * files. Local files may grow, and may be rotated and compressed. Blank lines are skipped. An image or a PDF document
+ * fails the stream, so read such files with {@link #wholeFiles}.
  *
  * <pre>{@code
  * RecordStream<String> lines = Streams.in(akkord).text(Folder.of("logs").matching("app.log*"));
@@ -23,6 +25,10 @@ import java.util.Map;
  * @param batchBytes the approximate maximum number of bytes per batch, across all files
  */
 public record Folder(String path, String glob, long batchBytes) implements Source {
+
+    private static final long BATCH_BYTES = 8 << 20;
+    private static final long WHOLE_BATCH_BYTES = 32 << 20;
+    private static final long SETTLE_MILLIS = 5_000;
 
     /** Creates a source, rejecting web URLs and batch sizes below one byte. */
     public Folder {
@@ -46,7 +52,7 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      * @throws IllegalArgumentException if the path is the URL of a web server, which cannot be listed
      */
     public static Folder of(String path) {
-        return new Folder(Storage.absolute(path), "*", 8 << 20);
+        return new Folder(Storage.absolute(path), "*", BATCH_BYTES);
     }
 
     /**
@@ -68,6 +74,17 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      */
     public Folder withBatchBytes(long bytes) {
         return new Folder(path, glob, bytes);
+    }
+
+    /**
+     * Returns a source that delivers each selected file as one record, instead of its lines. A batch size of 8 MiB,
+     * which is the default for lines, becomes 32 MiB, so that a batch has several photos. Any other size is kept.
+     *
+     * @see io.akkord.stream.Streams#files(WholeFiles)
+     */
+    @Experimental
+    public WholeFiles wholeFiles() {
+        return new WholeFiles(batchBytes == BATCH_BYTES ? withBatchBytes(WHOLE_BATCH_BYTES) : this, SETTLE_MILLIS);
     }
 
     @Override

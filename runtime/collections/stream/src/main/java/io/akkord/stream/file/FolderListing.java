@@ -22,10 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Lists the files of a {@link Folder}. */
 final class FolderListing {
+
+    /** The folders that begin with an underscore and are no partitions, and what writers put beside their data. */
+    private static final Pattern HIDDEN =
+            Pattern.compile("(^|/)_([^/=]*/|SUCCESS$|temporary-|started_|committed_)|\\.crc$|_\\$folder\\$$");
 
     private final Storage storage = Storage.guarded();
     private final String root;
@@ -53,7 +58,24 @@ final class FolderListing {
     }
 
     List<LogFile> files() throws IOException {
-        return Storage.isUrl(root) ? remoteFiles() : localFiles();
+        return Storage.isUrl(root) ? remoteFiles(root) : localFiles();
+    }
+
+    /** Also lists the remote files whose names begin with an underscore, as those of cameras do. */
+    List<LogFile> filesWithUnderscores() throws IOException {
+        if (!Storage.isUrl(root)) {
+            return localFiles();
+        }
+        List<LogFile> files = remoteFiles(Storage.resolve(root, "**/{*,_*}")).stream()
+                .filter(file -> !HIDDEN.matcher(file.name()).find())
+                .toList();
+        // A pattern finds nothing below a file, which only the plain listing refuses.
+        return files.isEmpty() ? files() : files;
+    }
+
+    /** Whether the files of a folder appear at once and complete. */
+    static boolean isBucket(String folder) {
+        return Storage.isUrl(folder) && !Location.of(folder).scheme().endsWith("hdfs");
     }
 
     void requireNoTable(String subfolder) throws IOException {
@@ -62,11 +84,11 @@ final class FolderListing {
         });
     }
 
-    private List<LogFile> remoteFiles() throws IOException {
+    private List<LogFile> remoteFiles(String selection) throws IOException {
         try {
             Location folder = Location.of(root);
             List<LogFile> files = new ArrayList<>();
-            for (StoredFile file : Listing.ofRemaining(storage, root).files()) {
+            for (StoredFile file : Listing.ofRemaining(storage, selection).files()) {
                 if (!file.url().startsWith(folder.url() + "/")) {
                     throw new StreamException(folder + " is not a folder; name one, and select files with matching()");
                 }

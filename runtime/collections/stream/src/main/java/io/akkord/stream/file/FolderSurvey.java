@@ -39,7 +39,7 @@ final class FolderSurvey {
     private static final long LEAST_BATCH_BYTES = 1024;
 
     /** A file that ends at a multiple of this size was probably cut off by its writer's buffer. */
-    private static final int BUFFER_BYTES = 4096;
+    static final int BUFFER_BYTES = 4096;
 
     private static final long SHORT_REST_MILLIS = 10_000;
     private static final long COPY_REST_MILLIS = 30_000;

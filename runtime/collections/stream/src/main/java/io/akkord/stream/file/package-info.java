@@ -1,6 +1,6 @@
 /**
- * Provides stream sources and sinks for text and JSON files in directories and buckets. The public types are
- * thread-safe.
+ * Provides stream sources and sinks for text files, JSON files and whole files in directories and buckets. The public
+ * types are thread-safe.
  */
 @NullMarked
 package io.akkord.stream.file;

@@ -4,15 +4,22 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
 import io.akkord.bag.file.RecordType;
 import io.akkord.bag.flow.RecordFunction;
+import io.akkord.bag.value.FileBytes;
 import io.akkord.formats.json.JsonText;
 import io.akkord.formats.text.TextEncoding;
 import io.akkord.stream.connect.SourceRecord;
 import java.io.CharConversionException;
+import java.util.Objects;
 
 /** From bytes to records. */
 public final class Decoders {
 
     private Decoders() {}
+
+    /** Decodes a record of a source of whole files. */
+    public static FileBytes file(SourceRecord record) {
+        return new FileBytes(record.split(), Objects.requireNonNull(record.value()));
+    }
 
     public sealed interface Decoder {
         RecordFunction<byte[], Object> open();

@@ -38,6 +38,11 @@ public record Offsets(
         return sources.values().stream().mapToLong(SourceState::lag).sum();
     }
 
+    /** Whether there has been no batch since the stream was started, or the last one has not asked the sources. */
+    public boolean awaitsFirstSurvey() {
+        return pace.batchMillis() == 0 || (pace.isCatchingUp() && lag() == 0);
+    }
+
     public boolean isAnyAway() {
         return sources.values().stream().anyMatch(SourceState::isAway);
     }

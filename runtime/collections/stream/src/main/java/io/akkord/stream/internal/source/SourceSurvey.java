@@ -20,8 +20,12 @@ import java.util.stream.Stream;
 /** Asks one source what is new. It is used once, by one thread. */
 public final class SourceSurvey implements Source.Survey {
 
-    /** What is the same for all sources of a batch. */
-    public record Request(long nowMillis, long idleMillis, boolean isFinal, boolean acceptsLosses) {}
+    /**
+     * What is the same for all sources of a batch.
+     *
+     * @param isFirst see {@link Offsets#awaitsFirstSurvey}
+     */
+    public record Request(long nowMillis, long idleMillis, boolean isFinal, boolean acceptsLosses, boolean isFirst) {}
 
     private final SourceUse use;
     private final Source source;
@@ -37,6 +41,12 @@ public final class SourceSurvey implements Source.Survey {
         this.known = known;
         this.request = request;
         this.last = known.lastRanges();
+    }
+
+    /** Whether a survey finds what has gathered while the stream was not looking, as after a start or an outage. */
+    public static boolean isFirst(Source.Survey survey) {
+        return survey.last().isEmpty()
+                || (survey instanceof SourceSurvey own && (own.request.isFirst() || own.known.isAway()));
     }
 
     SourceUse use() {

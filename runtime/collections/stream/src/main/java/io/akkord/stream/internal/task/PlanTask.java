@@ -181,7 +181,11 @@ public record PlanTask(
 
         Map<Integer, SourcePlan> survey() throws IOException {
             SourceSurvey.Request request = new SourceSurvey.Request(
-                    now, watermarks.idleMillis(), ending == BatchPlan.Ending.DRAIN, acceptsLosses);
+                    now,
+                    watermarks.idleMillis(),
+                    ending == BatchPlan.Ending.DRAIN,
+                    acceptsLosses,
+                    offsets.awaitsFirstSurvey());
             AtomicInteger ranks = new AtomicInteger(offsets.ranks());
             Map<Integer, SourcePlan> plans = new TreeMap<>();
             for (Map.Entry<Integer, SourceUse> source : sources.entrySet()) {
