@@ -53,6 +53,7 @@ final class FileLines {
             LogFile file = locate(folder, memo).orElse(null);
             if (file != null) {
                 try {
+                    MediaFormat.refuse(file);
                     long start = memo.content().start();
                     // Bytes that were appended after the batch had been planned must not change how it is decoded.
                     byte[] head = file.read(start, Math.min(start + TextEncoding.HEAD_BYTES, range.end()));

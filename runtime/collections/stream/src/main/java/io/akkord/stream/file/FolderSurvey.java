@@ -151,6 +151,7 @@ final class FolderSurvey {
 
     /** Decides how long a last line without a line end is waited for. */
     private Memo examine(LogFile file, Fingerprint content, Kind kind) throws IOException {
+        MediaFormat.refuse(file);
         if (file.isCompressed() || file.isRemote()) {
             return new Memo(file.name(), file.stamp(), content, Kind.CLOSED, content.length(), after(0), "");
         }
