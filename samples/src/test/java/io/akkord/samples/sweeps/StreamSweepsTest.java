@@ -240,6 +240,31 @@ class StreamSweepsTest {
     }
 
     @Test
+    void eachWholeFileArrivesOnce() {
+        Sweeps.verify(Sweep.of(
+                        () -> new Disk()
+                                .with("in/a.jpg", "1\n2")
+                                .with("in/b.jpg", "")
+                                .with("in/c.jpg", "3"),
+                        StreamSweepsTest::measure,
+                        (session, disk) -> {
+                            measure(session, disk);
+
+                            assertThat(Bags.in(session).lines(disk.at("out")).toList())
+                                    .containsExactlyInAnyOrder("3", "0", "1");
+                        })
+                .withMaxRuns(8));
+    }
+
+    private static void measure(Session session, Disk disk) {
+        Streams.in(session)
+                .files(Folder.of(disk.at("in")).wholeFiles().withBatchBytes(16 << 10))
+                .map(file -> file.bytes().length)
+                .start("sizes", JsonFiles.in(disk.at("out")), StreamOptions.DEFAULT.untilEnd())
+                .await();
+    }
+
+    @Test
     void aDeltaTableGetsEachPurchaseOnce() {
         Sweeps.verify(Sweep.of(
                         () -> new Disk().with("in/sample.jsonl", PURCHASES),
