@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +33,9 @@ final class WholeFilesSurvey {
     /** A small file takes so much of a batch, which limits the number of files in it. */
     private static final long LEAST_FILE_BYTES = 8 << 10;
 
-    /** The names under which programs write what they rename later. Safari gives such a name to a folder. */
-    private static final Pattern DRAFT =
-            Pattern.compile("(?i)\\.(tmp|part|partial|filepart|crdownload|_COPYING_)$|\\.download(/|$)");
+    /** The endings under which programs write what they rename later. */
+    private static final List<String> DRAFT_ENDINGS =
+            List.of(".tmp", ".part", ".partial", ".filepart", ".crdownload", ".download", "._copying_");
 
     /** A version that has not been delivered, with the range after which its split continues. */
     private record Candidate(LogFile file, Range last, FileVersion version) {}
@@ -84,12 +84,17 @@ final class WholeFilesSurvey {
     }
 
     private List<LogFile> files() throws IOException {
-        boolean wantsDrafts = DRAFT.matcher(folder.glob()).find();
-        return new FolderListing(folder.path(), folder.glob(), true, outputFolders)
-                .filesWithUnderscores().stream()
-                        .filter(file ->
-                                wantsDrafts || !DRAFT.matcher(file.name()).find())
-                        .toList();
+        boolean wantsDrafts = isDraft(folder.glob());
+        FolderListing listing = new FolderListing(folder.path(), folder.glob(), true, outputFolders);
+        return listing.filesWithUnderscores().stream()
+                .filter(file -> wantsDrafts || !isDraft(file.name()))
+                .toList();
+    }
+
+    /** Safari downloads into a folder with such an ending. */
+    private static boolean isDraft(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return DRAFT_ENDINGS.stream().anyMatch(lower::endsWith) || lower.contains(".download/");
     }
 
     /** A new version takes the offset of one that has not been delivered. */
