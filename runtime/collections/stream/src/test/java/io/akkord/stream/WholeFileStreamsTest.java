@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -76,12 +77,12 @@ public class WholeFileStreamsTest extends StreamFixture {
     @Test
     void windowsCloseWhileFilesKeepArrivingAndWaitForAFileThatIsOvertaken() throws Exception {
         Kept sink = Kept.fresh();
-        windowSums(arrivals(), 10_000).start("counts", sink);
-        for (int second = 0; second < 100; second += 2) {
-            write("photo" + second, second, second == 14 ? 4096 : 1);
-            pass(2);
+        windowSums(arrivals(), 8_000).start("counts", sink, StreamOptions.DEFAULT.every(Duration.ofSeconds(4)));
+        for (int second = 0; second < 88; second += 4) {
+            write("photo" + second, second, second == 8 ? 4096 : 1);
+            pass(4);
         }
-        assertThat(sink.records()).hasSizeGreaterThan(7).containsOnly(5L);
+        assertThat(sink.records()).hasSizeGreaterThan(7).containsOnly(2L);
     }
 
     @Test
