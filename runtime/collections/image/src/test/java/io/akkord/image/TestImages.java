@@ -4,6 +4,7 @@ import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
+import java.util.Optional;
 import java.util.Random;
 
 /** Images with edges, slopes, curves and noise, the same for the same seed. */
@@ -26,6 +27,23 @@ public final class TestImages {
             }
         }
         return raster;
+    }
+
+    /** Returns the same image with noise in a lower byte. */
+    public static Raster of16Bits(int width, int height, int channels, long seed) {
+        byte[] low = new byte[width * height * channels];
+        new Random(seed).nextBytes(low);
+        return new Raster(
+                width, height, channels, of(width, height, channels, seed).pixels(), Optional.of(low));
+    }
+
+    /** Returns 16 bits with the values of a raster of 8 bits times a factor, of which 257 keeps white. */
+    public static Raster times(Raster bytes, int factor) {
+        short[] samples = new short[bytes.pixels().length];
+        for (int at = 0; at < samples.length; at++) {
+            samples[at] = (short) (bytes.value(at) * factor);
+        }
+        return Raster.of16Bits(bytes.width(), bytes.height(), bytes.channels(), samples);
     }
 
     public static Raster apply(Kernel kernel, Raster raster, ImageStep... steps) {

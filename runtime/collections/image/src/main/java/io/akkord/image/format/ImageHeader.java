@@ -35,11 +35,23 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
             throw new ImageException(
                     "the image " + name + " is damaged: its header declares " + header.width + "x" + header.height);
         }
-        if ((long) header.width * header.height > mostPixels) {
-            throw new ImageException("the image " + name + " has " + header.width + "x" + header.height
-                    + " pixels, more than the limit of " + mostPixels + "; raise the limit if this size is expected");
-        }
+        header.requireAtMost(name, mostPixels, 1);
         return header;
+    }
+
+    /**
+     * Refuses the image if it has too many pixels.
+     *
+     * @param reduction the number by which both sides are divided first, rounding up
+     */
+    public void requireAtMost(String name, long mostPixels, int reduction) {
+        long columns = (width - 1L) / reduction + 1;
+        long rows = (height - 1L) / reduction + 1;
+        if (columns * rows > mostPixels) {
+            String reduced = reduction == 1 ? "" : " and " + columns + "x" + rows + " when reduced";
+            throw new ImageException("the image " + name + " has " + width + "x" + height + " pixels" + reduced
+                    + ", more than the limit of " + mostPixels + "; raise the limit if this size is expected");
+        }
     }
 
     public static ImageHeader read(ImageInputStream in) throws IOException {

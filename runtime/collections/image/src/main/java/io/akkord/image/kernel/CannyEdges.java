@@ -31,7 +31,8 @@ final class CannyEdges {
         CannyEdges edges = new CannyEdges(grey);
         edges.gradient(grey);
         Raster lines = Raster.black(grey.width(), grey.height(), 1);
-        edges.follow(lines.pixels(), edges.crests(lines.pixels(), (int) Math.floor(low), (int) Math.floor(high)));
+        int level = Depth.level(grey);
+        edges.follow(lines.pixels(), edges.crests(lines.pixels(), (int) (low * level), (int) (high * level)));
         return lines;
     }
 
@@ -42,11 +43,11 @@ final class CannyEdges {
             for (int x = 0; x < width; x++) {
                 int left = Math.max(0, x - 1);
                 int right = Math.min(width - 1, x + 1);
-                int falling = grey.sample(right, below, 0) - grey.sample(left, above, 0);
-                int rising = grey.sample(right, above, 0) - grey.sample(left, below, 0);
+                int falling = grey.value(right, below, 0) - grey.value(left, above, 0);
+                int rising = grey.value(right, above, 0) - grey.value(left, below, 0);
                 int at = y * width + x;
-                across[at] = falling + rising + 2 * (grey.sample(right, y, 0) - grey.sample(left, y, 0));
-                down[at] = falling - rising + 2 * (grey.sample(x, below, 0) - grey.sample(x, above, 0));
+                across[at] = falling + rising + 2 * (grey.value(right, y, 0) - grey.value(left, y, 0));
+                down[at] = falling - rising + 2 * (grey.value(x, below, 0) - grey.value(x, above, 0));
             }
         }
     }

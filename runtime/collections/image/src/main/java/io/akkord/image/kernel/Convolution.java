@@ -12,7 +12,7 @@ final class Convolution {
         float[] weights = weights(sigma);
         float[] samples = new float[raster.pixels().length];
         for (int at = 0; at < samples.length; at++) {
-            samples[at] = raster.pixels()[at] & 0xff;
+            samples[at] = raster.value(at);
         }
         int row = raster.width() * raster.channels();
         float[] along = new float[samples.length];
@@ -26,9 +26,14 @@ final class Convolution {
         return down;
     }
 
-    /** Three sigmas to either side, as OpenCV has it for bytes; they add up to 1. */
+    /** Returns the side of the filter, which has three sigmas to either side, as OpenCV has it for bytes. */
+    static int side(double sigma) {
+        return (int) Math.round(sigma * 6 + 1) | 1;
+    }
+
+    /** The weights add up to 1. */
     private static float[] weights(double sigma) {
-        int radius = ((int) Math.round(sigma * 6 + 1) | 1) / 2;
+        int radius = side(sigma) / 2;
         double[] exact = new double[2 * radius + 1];
         double sum = 0;
         for (int i = 0; i < exact.length; i++) {

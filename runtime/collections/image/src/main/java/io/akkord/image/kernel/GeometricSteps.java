@@ -45,13 +45,13 @@ final class GeometricSteps {
 
     /** Each new pixel is the old one of the number that its column and row give. */
     private static Raster gather(Raster from, int width, int height, IntBinaryOperator number) {
-        Raster to = Raster.black(width, height, from.channels());
+        Raster to = Depth.blackLike(from, width, height);
         int at = 0;
         for (int y = 0; y < height; y++) {
             for (int x = 0; x < width; x++) {
                 int old = number.applyAsInt(x, y) * from.channels();
                 for (int channel = 0; channel < from.channels(); channel++) {
-                    to.pixels()[at++] = from.pixels()[old + channel];
+                    Depth.set(to, at++, from.value(old + channel));
                 }
             }
         }

@@ -31,22 +31,28 @@ public final class JavaDecoder {
     }
 
     /** Returns the first image of a file, of which only one row and one column in {@code step} are kept. */
-    static Raster decode(byte[] encoded, boolean isGrey, int step) throws IOException {
-        return decode(new ByteInput(encoded), isGrey, new Rectangle(), step);
+    static Raster decode(byte[] encoded, boolean isGrey, int step, boolean keepsDepth) throws IOException {
+        return decode(new ByteInput(encoded), isGrey, new Rectangle(), step, keepsDepth);
     }
 
     /**
-     * A part of the first image of a file.
+     * A part of the first image of a file, with 8 bits per sample.
      *
      * @param isGrey as the header has it
      * @param part within the image; all of it if this is empty
      * @throws IOException if the JDK does not read such an image, or it is damaged
      */
     public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
-        return decode(file, isGrey, part, 1);
+        return decode(file, isGrey, part, 1, false);
     }
 
-    private static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, int step) throws IOException {
+    /** Decodes a part like {@link #decode(ImageInputStream, boolean, Rectangle)}, but keeps up to 16 bits. */
+    public static Raster decodeFullDepth(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
+        return decode(file, isGrey, part, 1, true);
+    }
+
+    private static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, int step, boolean keepsDepth)
+            throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
             Raster whole = new GifScreen(file).read();
@@ -70,7 +76,8 @@ public final class JavaDecoder {
         ColourModel meaning = format == ImageFormat.TIFF
                 ? ColourModel.of(image.getColorModel(), TiffTags.read(file, 0))
                 : ColourModel.of(image.getColorModel(), format == ImageFormat.JPEG);
-        return Samples.of(image, meaning, isGrey);
+        boolean hasDepth = format == ImageFormat.PNG || format == ImageFormat.TIFF;
+        return Samples.of(image, meaning, isGrey, keepsDepth && hasDepth);
     }
 
     private static Raster grey(BufferedImage image) {

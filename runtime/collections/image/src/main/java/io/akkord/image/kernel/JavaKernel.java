@@ -6,8 +6,13 @@ import io.akkord.image.format.UnknownFormatException;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
+import java.awt.Transparency;
+import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
+import java.awt.image.ComponentColorModel;
+import java.awt.image.DataBuffer;
 import java.awt.image.DataBufferByte;
+import java.awt.image.WritableRaster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Iterator;
@@ -37,7 +42,8 @@ final class JavaKernel implements Kernel {
             }
             ImageWriter writer = writers.next();
             try {
-                return JavaKernel.encode(writer, buffered(raster), format, quality);
+                boolean isWide = raster.bits() == Short.SIZE && Depth.isKeptBy(format);
+                return JavaKernel.encode(writer, isWide ? buffered16Bits(raster) : buffered(raster), format, quality);
             } catch (IOException e) {
                 throw new ImageException("the image cannot be written as " + format + ": " + e.getMessage(), e);
             } finally {
@@ -59,7 +65,8 @@ final class JavaKernel implements Kernel {
         ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
         try {
-            Raster stored = JavaDecoder.decode(encoded, header.isGrey(), decoding.reductionOf(header));
+            Raster stored =
+                    JavaDecoder.decode(encoded, header.isGrey(), decoding.reductionOf(header), decoding.keepsDepth());
             return Orientation.upright(new JavaPicture(stored), encoded);
         } catch (UnknownFormatException e) {
             throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);
@@ -87,6 +94,14 @@ final class JavaKernel implements Kernel {
             writer.write(null, new IIOImage(image, null, null), settings);
         }
         return bytes.toByteArray();
+    }
+
+    private static BufferedImage buffered16Bits(Raster raster) {
+        ColorSpace space = ColorSpace.getInstance(raster.channels() == 1 ? ColorSpace.CS_GRAY : ColorSpace.CS_sRGB);
+        var model = new ComponentColorModel(space, false, false, Transparency.OPAQUE, DataBuffer.TYPE_USHORT);
+        WritableRaster samples = model.createCompatibleWritableRaster(raster.width(), raster.height());
+        samples.setDataElements(0, 0, raster.width(), raster.height(), Depth.shorts(raster));
+        return new BufferedImage(model, samples, false, null);
     }
 
     private static BufferedImage buffered(Raster raster) {

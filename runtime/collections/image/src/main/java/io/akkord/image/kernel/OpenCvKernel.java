@@ -1,6 +1,7 @@
 package io.akkord.image.kernel;
 
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYCOLOR;
+import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYDEPTH;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_IGNORE_ORIENTATION;
 
 import io.akkord.image.format.ImageFormat;
@@ -40,7 +41,8 @@ final class OpenCvKernel implements Kernel {
             return byJdk(name, encoded, decoding);
         }
         JpegEnd.check(name, encoded);
-        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)));
+        int depth = decoding.keepsDepth() && header.format() == ImageFormat.PNG ? IMREAD_ANYDEPTH : 0;
+        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | depth);
         if (!image.empty()) {
             return Orientation.upright(new OpenCvPicture(image, image.channels() == 3), encoded);
         }

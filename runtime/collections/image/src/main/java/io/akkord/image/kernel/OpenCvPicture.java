@@ -20,6 +20,7 @@ import io.akkord.image.raster.ImageStep.ColourSpace;
 import io.akkord.image.raster.ImageStep.Filter;
 import io.akkord.image.raster.Raster;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.IntPointer;
 import org.bytedeco.opencv.global.opencv_core;
@@ -34,6 +35,9 @@ import org.bytedeco.opencv.opencv_core.Size;
 /** An image outside the Java heap; {@link #close} frees it. */
 final class OpenCvPicture implements Picture {
 
+    /** The largest radius of a median that OpenCV computes for 16 bits. */
+    private static final int MOST_WIDE_MEDIAN = 2;
+
     private final Mat image;
     /** Whether the three channels are blue, green and red, as OpenCV has them. */
     private final boolean bgr;
@@ -44,14 +48,8 @@ final class OpenCvPicture implements Picture {
     }
 
     static OpenCvPicture of(Raster raster) {
-        Mat copy = new Mat(
-                raster.height(), raster.width(), raster.channels() == 1 ? opencv_core.CV_8UC1 : opencv_core.CV_8UC3);
-        byte[] samples = raster.pixels();
-        if (raster.channels() == 3) {
-            samples = new byte[samples.length];
-            JavaDecoder.swapRedAndBlue(raster.pixels(), samples);
-        }
-        copy.data().put(samples, 0, samples.length);
+        Mat copy = new Mat();
+        OpenCvRasters.copy(raster, copy, true);
         return new OpenCvPicture(copy, raster.channels() == 3);
     }
 
@@ -59,11 +57,27 @@ final class OpenCvPicture implements Picture {
         return image;
     }
 
+    /** Returns a new picture with the upper 8 bits of each sample. */
+    OpenCvPicture upperBytes() {
+        Mat bytes = new Mat();
+        // The offset turns OpenCV's rounding into cutting off.
+        image.convertTo(bytes, opencv_core.CV_8U, 1 / 256.0, -127.5 / 256);
+        return new OpenCvPicture(bytes, bgr);
+    }
+
+    boolean has16Bits() {
+        return OpenCvRasters.has16Bits(image);
+    }
+
     @Override
     public Picture apply(ImageStep step) {
         Mat next = new Mat();
         try {
-            make(step, next);
+            if (has16Bits()) {
+                make16Bits(step, next);
+            } else {
+                make(step, next);
+            }
         } catch (RuntimeException e) {
             next.close();
             throw e instanceof ImageException known
@@ -78,11 +92,32 @@ final class OpenCvPicture implements Picture {
                         && !(step instanceof ImageStep.Convert other && other.to() != ColourSpace.RGB));
     }
 
+    /** Makes the steps that OpenCV offers only for bytes, and passes on the others. */
+    private void make16Bits(ImageStep step, Mat next) {
+        if (step instanceof ImageStep.Threshold || step instanceof ImageStep.Otsu || step instanceof ImageStep.Canny) {
+            withGrey(grey -> inJava(grey, next, raster -> JavaSteps.apply(raster, step)));
+        } else if (step instanceof ImageStep.AdaptiveThreshold adaptive) {
+            withGrey(grey -> OpenCv16Bits.adaptiveThreshold(grey, next, adaptive));
+        } else if (step instanceof ImageStep.Median median && median.radius() > MOST_WIDE_MEDIAN) {
+            inJava(image, next, raster -> MedianFilter.of(raster, median.radius()));
+        } else {
+            make(step, next);
+        }
+    }
+
+    /** The channels keep their order, so the change must treat them all alike. */
+    private static void inJava(Mat from, Mat to, UnaryOperator<Raster> change) {
+        OpenCvRasters.copy(change.apply(OpenCvRasters.raster(from, false)), to, false);
+    }
+
     private void make(ImageStep step, Mat next) {
         if (step instanceof ImageStep.Brightness brightness) {
             image.convertTo(next, -1, brightness.factor(), 0);
         } else if (step instanceof ImageStep.Contrast contrast) {
-            image.convertTo(next, -1, contrast.factor(), 128 * (1 - contrast.factor()));
+            int middle = has16Bits() ? 128 * OpenCv16Bits.LEVEL : 128;
+            image.convertTo(next, -1, contrast.factor(), middle * (1 - contrast.factor()));
+        } else if (step instanceof ImageStep.RescaleIntensity) {
+            inJava(image, next, raster -> JavaSteps.apply(raster, step));
         } else if (step instanceof ImageStep.Grey) {
             withGrey(grey -> grey.copyTo(next));
         } else if (step instanceof ImageStep.Convert convert) {
@@ -164,15 +199,29 @@ final class OpenCvPicture implements Picture {
         requireColours();
         switch (to) {
             case RGB -> image.copyTo(next);
-            case HSV -> opencv_imgproc.cvtColor(image, next, COLOR_BGR2HSV_FULL);
-            case LAB -> opencv_imgproc.cvtColor(image, next, COLOR_BGR2Lab);
+            case HSV -> {
+                if (has16Bits()) {
+                    OpenCv16Bits.hsv(image, next);
+                } else {
+                    opencv_imgproc.cvtColor(image, next, COLOR_BGR2HSV_FULL);
+                }
+            }
+            case LAB -> {
+                if (has16Bits()) {
+                    OpenCv16Bits.lab(image, next);
+                } else {
+                    opencv_imgproc.cvtColor(image, next, COLOR_BGR2Lab);
+                }
+            }
             case YCRCB -> opencv_imgproc.cvtColor(image, next, COLOR_BGR2YCrCb);
         }
     }
 
     private void smooth(double sigma, Mat next) {
-        try (Size automatic = new Size(0, 0)) {
-            opencv_imgproc.GaussianBlur(image, next, automatic, sigma);
+        // With a side of 0, OpenCV chooses three sigmas for bytes, but four for 16 bits.
+        int side = has16Bits() ? Convolution.side(sigma) : 0;
+        try (Size size = new Size(side, side)) {
+            opencv_imgproc.GaussianBlur(image, next, size, sigma);
         }
     }
 
@@ -204,27 +253,21 @@ final class OpenCvPicture implements Picture {
 
     @Override
     public Raster raster() {
-        byte[] samples = new byte[image.rows() * image.cols() * image.channels()];
-        try (Mat whole = image.isContinuous() ? new Mat(image) : image.clone()) {
-            whole.data().get(samples, 0, samples.length);
-        }
-        if (bgr) {
-            byte[] swapped = new byte[samples.length];
-            JavaDecoder.swapRedAndBlue(samples, swapped);
-            samples = swapped;
-        }
-        return new Raster(image.cols(), image.rows(), image.channels(), samples);
+        return OpenCvRasters.raster(image, bgr);
     }
 
     @Override
     public byte[] encode(String format, int quality) {
         SideLimits.require(format, image.cols(), image.rows());
-        int flag =
-                format.equals("webp") ? opencv_imgcodecs.IMWRITE_WEBP_QUALITY : opencv_imgcodecs.IMWRITE_JPEG_QUALITY;
+        if (has16Bits() && !Depth.isKeptBy(format)) {
+            try (Picture bytes = upperBytes()) {
+                return bytes.encode(format, quality);
+            }
+        }
+        int[] chosen = settings(format, quality);
         try (BytePointer out = new BytePointer();
-                IntPointer settings = new IntPointer(flag, quality)) {
-            boolean lossy = format.equals("webp") || format.equals("jpeg");
-            boolean written = lossy
+                IntPointer settings = new IntPointer(chosen)) {
+            boolean written = chosen.length > 0
                     ? opencv_imgcodecs.imencode("." + format, image, out, settings)
                     : opencv_imgcodecs.imencode("." + format, image, out);
             if (!written) {
@@ -238,6 +281,21 @@ final class OpenCvPicture implements Picture {
                     ? known
                     : new ImageException("OpenCV cannot write the image as " + format + ": " + e.getMessage(), e);
         }
+    }
+
+    private int[] settings(String format, int quality) {
+        return switch (format) {
+            case "webp" -> new int[] {opencv_imgcodecs.IMWRITE_WEBP_QUALITY, quality};
+            case "jpeg" -> new int[] {opencv_imgcodecs.IMWRITE_JPEG_QUALITY, quality};
+            // The JDK cannot read 16 bits that were written with a predictor.
+            case "tiff", "tif" ->
+                has16Bits()
+                        ? new int[] {
+                            opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR, opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR_NONE
+                        }
+                        : new int[0];
+            default -> new int[0];
+        };
     }
 
     @Override

@@ -13,13 +13,18 @@ public final class OrbFeatures {
     private OrbFeatures() {}
 
     /**
-     * The clearest key points of a picture, at most so many.
+     * The clearest key points of a picture, at most so many. ORB is defined for bytes, so it sees the upper 8 of 16 bits.
      *
      * @throws ImageException if the picture is not in OpenCV's hands
      */
     public static KeyPoints of(Picture picture, int most) {
         if (!(picture instanceof OpenCvPicture held)) {
             throw new ImageException("key points need OpenCV, which does not load here; use histograms or gradients");
+        }
+        if (held.has16Bits()) {
+            try (Picture bytes = held.upperBytes()) {
+                return of(bytes, most);
+            }
         }
         try (ORB orb = ORB.create();
                 KeyPointVector points = new KeyPointVector();

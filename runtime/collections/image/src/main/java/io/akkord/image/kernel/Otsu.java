@@ -9,17 +9,17 @@ final class Otsu {
 
     /** The brightest sample that belongs to the dark ones. */
     static int level(Raster grey) {
-        long[] counts = new long[256];
+        long[] counts = new long[grey.white() + 1];
         long sum = 0;
-        for (byte sample : grey.pixels()) {
-            counts[sample & 0xff]++;
-            sum += sample & 0xff;
+        for (int at = 0; at < grey.pixels().length; at++) {
+            counts[grey.value(at)]++;
+            sum += grey.value(at);
         }
         long dark = 0;
         long darkSum = 0;
         double greatest = 0;
         int best = 0;
-        for (int level = 0; level < 256; level++) {
+        for (int level = 0; level < counts.length; level++) {
             dark += counts[level];
             darkSum += level * counts[level];
             long bright = grey.pixels().length - dark;

@@ -18,7 +18,7 @@ public interface Picture extends AutoCloseable {
     Raster raster();
 
     /**
-     * Encoded as a file.
+     * Encoded as a file. PNG and TIFF keep 16 bits per sample, and the other formats keep the upper 8.
      *
      * @param format {@code png}, {@code jpeg}, {@code tiff}, {@code bmp} or {@code webp}
      * @param quality of JPEG and WebP, 1 to 100

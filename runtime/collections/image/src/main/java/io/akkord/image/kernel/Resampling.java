@@ -29,7 +29,7 @@ record Resampling(int[] first, float[][] weights) {
                 add(rows[down.first[y] + k], down.weights[y][k], sums);
             }
             for (int at = 0; at < length; at++) {
-                to.pixels()[y * length + at] = (byte) (int) Math.max(0, Math.min(255, sums[at]));
+                Depth.set(to, y * length + at, Math.max(0, Math.min(to.white(), (int) sums[at])));
             }
         }
     }
@@ -108,7 +108,6 @@ record Resampling(int[] first, float[][] weights) {
 
     private void alongRows(Raster from, float[][] to) {
         int channels = from.channels();
-        byte[] pixels = from.pixels();
         for (int y = 0; y < from.height(); y++) {
             int row = y * from.width() * channels;
             for (int at = 0; at < to[y].length; at++) {
@@ -116,7 +115,7 @@ record Resampling(int[] first, float[][] weights) {
                 int old = row + first[x] * channels + at % channels;
                 float sum = 0;
                 for (float weight : weights[x]) {
-                    sum += weight * (pixels[old] & 0xff);
+                    sum += weight * from.value(old);
                     old += channels;
                 }
                 to[y][at] = sum;

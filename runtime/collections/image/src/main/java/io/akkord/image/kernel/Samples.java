@@ -5,11 +5,12 @@ import java.awt.image.BufferedImage;
 
 /**
  * From an image of the JDK to a raster, sample by sample as they are stored: the JDK's own way there takes grey for linear
- * light and brightens it. Of more than 8 bits the upper ones count.
+ * light and brightens it. Of more than 8 bits the upper ones count, unless the depth is kept.
  */
 final class Samples {
 
     private static final int WHITE = 255;
+    private static final int WIDE_WHITE = 65_535;
 
     private final BufferedImage image;
     private final ColourModel meaning;
@@ -21,13 +22,14 @@ final class Samples {
         this.bits = image.getColorModel().getComponentSize();
     }
 
-    static Raster of(BufferedImage image, ColourModel meaning, boolean isGrey) {
-        return new Samples(image, meaning).raster(isGrey ? 1 : 3);
+    static Raster of(BufferedImage image, ColourModel meaning, boolean isGrey, boolean keepsDepth) {
+        Samples samples = new Samples(image, meaning);
+        boolean isWide = samples.bits[0] > Byte.SIZE && meaning.palette().length == 0 && meaning.colours() <= 3;
+        return samples.raster(isGrey ? 1 : 3, keepsDepth && isWide ? Short.SIZE : Byte.SIZE);
     }
 
-    private Raster raster(int channels) {
-        Raster raster = Raster.black(image.getWidth(), image.getHeight(), channels);
-        byte[] to = raster.pixels();
+    private Raster raster(int channels, int depth) {
+        Raster raster = Depth.black(image.getWidth(), image.getHeight(), channels, depth);
         int bands = image.getRaster().getNumBands();
         int[] row = new int[raster.width() * bands];
         int at = 0;
@@ -35,8 +37,9 @@ final class Samples {
             image.getRaster().getPixels(0, y, raster.width(), 1, row);
             for (int from = 0; from < row.length; from += bands) {
                 int rgb = colour(row, from);
-                for (int shift = 16; shift > 16 - 8 * channels; shift -= 8) {
-                    to[at++] = (byte) (rgb >> shift);
+                for (int channel = 0; channel < channels; channel++) {
+                    int upper = (rgb >> (16 - 8 * channel)) & WHITE;
+                    Depth.set(raster, at++, depth == Byte.SIZE ? upper : wide(row, from, channel, upper));
                 }
             }
         }
@@ -73,6 +76,23 @@ final class Samples {
         }
         int opacity = eightBits(row[from + meaning.colours()], bits[band]);
         return opacity == 0 ? 0 : Math.min(WHITE, (value * WHITE + opacity / 2) / opacity);
+    }
+
+    /** Returns 16 bits whose upper byte is the given one, so that a file has the same bytes at either depth. */
+    private int wide(int[] row, int from, int channel, int upper) {
+        int band = meaning.colours() == 1 ? 0 : channel;
+        long value = sixteenBits(row[from + band], bits[band]);
+        if (image.isAlphaPremultiplied()) {
+            int opacity = sixteenBits(row[from + meaning.colours()], bits[band]);
+            value = opacity == 0 ? 0 : (value * WIDE_WHITE + opacity / 2) / opacity;
+        }
+        int least = upper << Byte.SIZE;
+        return (int) Math.max(least, Math.min(least + WHITE, value));
+    }
+
+    private static int sixteenBits(int value, int bits) {
+        long white = (1L << bits) - 1;
+        return bits == Short.SIZE ? value : (int) (((long) value * WIDE_WHITE + white / 2) / white);
     }
 
     private static int eightBits(int value, int bits) {

@@ -1,8 +1,12 @@
 package io.akkord.image.raster;
 
 /**
- * Describes one image-to-image step of a pipeline. Pixel values range from 0 to 255, and coordinates are measured in
- * pixels from the top left corner. Constructors throw an {@link IllegalArgumentException} for invalid parameters.
+ * Describes one image-to-image step of a pipeline. Coordinates are measured in pixels from the top left corner.
+ * Constructors throw an {@link IllegalArgumentException} for invalid parameters.
+ *
+ * <p>Steps keep the 8 or 16 bits per sample of an image, except that thresholds, {@link Canny} and
+ * {@link RescaleIntensity} always produce 8 bits. Parameters use a scale from 0 (black) to 255 (white) at either depth,
+ * so one level equals 257 values of a 16-bit image. Only {@link RescaleIntensity} takes the image's own values.
  *
  * <pre>{@code
  * ImageBag edges = Images.files("photos").with(new ImageStep.Blur(1.5), new ImageStep.Canny(50, 150));
@@ -72,8 +76,8 @@ public sealed interface ImageStep {
     record Grey() implements ImageStep {}
 
     /**
-     * Converts an RGB image to another color space, with OpenCV's scaling of the channels to bytes. This step requires
-     * OpenCV.
+     * Converts an RGB image to another color space, with OpenCV's scaling of the channels to bytes. With 16 bits, the
+     * channels are the same fractions of white. This step requires OpenCV.
      *
      * @param to the target color space
      */
@@ -182,7 +186,11 @@ public sealed interface ImageStep {
     record Threshold(int level) implements ImageStep {
         /** Creates a step, requiring a level from 0 to 255. */
         public Threshold {
-            require(level >= 0 && level <= 255, "level", level, "0 to 255");
+            require(
+                    level >= 0 && level <= 255,
+                    "level",
+                    level,
+                    "0 to 255, or for one value of a 16-bit image RescaleIntensity(value, value + 1)");
         }
     }
 
@@ -220,6 +228,22 @@ public sealed interface ImageStep {
         public Canny {
             require(low >= 0 && low <= high, "lower threshold", low, "a number from 0 to the upper threshold, " + high);
             require(high <= Double.MAX_VALUE, "upper threshold", high, "a finite number");
+        }
+    }
+
+    /**
+     * Maps a range of pixel values linearly to 0 to 255, and produces an image with 8 bits per sample. Values outside
+     * the range become black or white. For example, a camera that stores 12-bit values in 16 bits has the range from 0
+     * to 4095. The step fails for an 8-bit image if the range ends above 255.
+     *
+     * @param low the {@linkplain Raster#value(int, int, int) value} that becomes black
+     * @param high the value that becomes white
+     */
+    record RescaleIntensity(int low, int high) implements ImageStep {
+        /** Creates a step, requiring {@code 0 <= low < high <= 65535}. */
+        public RescaleIntensity {
+            require(high >= 1 && high <= 65_535, "upper end of the range", high, "1 to 65535");
+            require(low >= 0 && low < high, "lower end of the range", low, "0 to " + (high - 1));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.akkord.image.raster;
 
 import io.akkord.api.internal.Added;
-import java.util.Optional;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Holds an image in memory in row-major order from the top left, with the channels of each pixel interleaved. Each byte
@@ -69,9 +69,18 @@ public record Raster(int width, int height, int channels, byte[] pixels, @Added 
         return lowBytes.isPresent() ? Short.SIZE : Byte.SIZE;
     }
 
+    /** Returns the largest possible {@link #value}, which is 255 or 65,535. */
+    public int white() {
+        return (1 << bits()) - 1;
+    }
+
     /** Returns one channel of a pixel with all its {@link #bits()}, from 0 to 255 or from 0 to 65,535. */
     public int value(int x, int y, int channel) {
-        int at = (y * width + x) * channels + channel;
+        return value((y * width + x) * channels + channel);
+    }
+
+    /** Returns the sample at an index of {@link #pixels()} with all its {@link #bits()}. */
+    public int value(int at) {
         int high = pixels[at] & 0xff;
         return lowBytes.isPresent() ? high << Byte.SIZE | (lowBytes.get()[at] & 0xff) : high;
     }

@@ -52,6 +52,23 @@ record Drawing(Kind kind, int width, int height, int bits, boolean isClear, int[
         return picture;
     }
 
+    /** What a reader that keeps the depth should give. */
+    Raster fullPicture(boolean isGrey) {
+        if (bits <= 8) {
+            return picture(isGrey);
+        }
+        int channels = isGrey ? 1 : 3;
+        short[] values = new short[width * height * channels];
+        for (int at = 0; at < values.length; at++) {
+            values[at] = (short) sixteenBits(samples[at / channels * bands() + at % channels % kind.samples]);
+        }
+        return Raster.of16Bits(width, height, channels, values);
+    }
+
+    private int sixteenBits(int sample) {
+        return (int) Math.round(sample * 65_535.0 / ((1 << bits) - 1));
+    }
+
     private int seen(int at, int channel) {
         return switch (kind) {
             case GREY -> eightBits(samples[at]);
@@ -62,7 +79,7 @@ record Drawing(Kind kind, int width, int height, int bits, boolean isClear, int[
     }
 
     private int eightBits(int sample) {
-        return bits == 16 ? sample >> 8 : sample * 255 / ((1 << bits) - 1);
+        return bits > 8 ? sixteenBits(sample) >> 8 : sample * 255 / ((1 << bits) - 1);
     }
 
     /** The samples changed, what is seen not. */
@@ -84,7 +101,10 @@ record Drawing(Kind kind, int width, int height, int bits, boolean isClear, int[
                 rows[at + (isLittleEndian ? 1 : 0)] = (byte) (samples[i] >> 8);
                 rows[at + (isLittleEndian ? 0 : 1)] = (byte) samples[i];
             } else {
-                rows[at] |= (byte) (samples[i] << (8 - bits - bit % 8));
+                for (int k = 0; k < bits; k++) {
+                    int one = (samples[i] >> (bits - 1 - k)) & 1;
+                    rows[row * padded + (bit + k) / 8] |= (byte) (one << (7 - (bit + k) % 8));
+                }
             }
         }
         return rows;

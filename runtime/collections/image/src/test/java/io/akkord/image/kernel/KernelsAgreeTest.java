@@ -37,6 +37,7 @@ class KernelsAgreeTest {
             new ImageStep.Flip(false),
             new ImageStep.Threshold(90),
             new ImageStep.Otsu(),
+            new ImageStep.RescaleIntensity(20, 200),
             new ImageStep.Canny(50, 150),
             new ImageStep.Canny(20, 400),
             new ImageStep.Resize(20, 20, Filter.NEAREST));
@@ -70,14 +71,18 @@ class KernelsAgreeTest {
     }
 
     private static void compare(ImageStep step, int most) {
-        for (int seed = 0; seed < 4; seed++) {
-            Raster raster = TestImages.of(90 + seed, 61 + 3 * seed, seed % 2 == 0 ? 3 : 1, seed);
+        for (int seed = 0; seed < 8; seed++) {
+            int channels = seed % 2 == 0 ? 3 : 1;
+            Raster raster = seed < 4
+                    ? TestImages.of(90 + seed, 61 + 3 * seed, channels, seed)
+                    : TestImages.of16Bits(90 + seed, 61 + 3 * seed, channels, seed);
             Raster expected = TestImages.apply(Kernel.best(), raster, step);
             Raster actual = TestImages.apply(Kernel.java(), raster, step);
             assertThat(actual.toString()).isEqualTo(expected.toString());
+            assertThat(actual.bits()).isEqualTo(expected.bits());
             int apart = 0;
             for (int at = 0; at < expected.pixels().length; at++) {
-                apart = Math.max(apart, Math.abs((expected.pixels()[at] & 0xff) - (actual.pixels()[at] & 0xff)));
+                apart = Math.max(apart, Math.abs(expected.value(at) - actual.value(at)));
             }
             assertThat(apart).as("%s of %s, seed %d", step, raster, seed).isLessThanOrEqualTo(most);
         }
@@ -96,6 +101,33 @@ class KernelsAgreeTest {
                                 .isEqualTo(raster);
                     }
                 }
+            }
+        }
+    }
+
+    @Test
+    void pngAndTiffKeep16BitsAndOtherFormatsTheUpperBytes() {
+        for (Kernel writer : List.of(Kernel.best(), Kernel.java())) {
+            for (int channels : new int[] {1, 3}) {
+                Raster raster = TestImages.of16Bits(37, 23, channels, 5);
+                try (Picture wide = writer.of(raster);
+                        Picture bytes = writer.of(Depth.upperBytes(raster))) {
+                    assertThat(wide.raster()).isEqualTo(raster);
+                    for (String format : List.of("png", "tiff", "tif")) {
+                        assertBothRead(wide.encode(format, 90), raster, format + " of " + writer.name());
+                    }
+                    for (String format : List.of("jpeg", "bmp", writer == Kernel.java() ? "bmp" : "webp")) {
+                        assertThat(wide.encode(format, 90)).as(format).isEqualTo(bytes.encode(format, 90));
+                    }
+                }
+            }
+        }
+    }
+
+    private static void assertBothRead(byte[] file, Raster expected, String what) {
+        for (Kernel kernel : List.of(Kernel.best(), Kernel.java())) {
+            try (Picture picture = kernel.decode(what, file, new Decoding(10_000, true, 1))) {
+                assertThat(picture.raster()).as("%s by %s", what, kernel.name()).isEqualTo(expected);
             }
         }
     }

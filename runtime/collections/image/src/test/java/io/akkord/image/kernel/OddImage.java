@@ -25,10 +25,8 @@ record OddImage(String name, byte[] file, Raster picture, int orientation) {
     /** What people see. By the names of EXIF: which side of the picture the first row and the first column are. */
     Raster upright() {
         boolean onItsSide = orientation >= 5;
-        Raster upright = Raster.black(
-                onItsSide ? picture.height() : picture.width(),
-                onItsSide ? picture.width() : picture.height(),
-                picture.channels());
+        Raster upright = Depth.blackLike(
+                picture, onItsSide ? picture.height() : picture.width(), onItsSide ? picture.width() : picture.height());
         for (int row = 0; row < picture.height(); row++) {
             for (int column = 0; column < picture.width(); column++) {
                 int right = picture.width() - 1 - column;
@@ -45,8 +43,8 @@ record OddImage(String name, byte[] file, Raster picture, int orientation) {
                             default -> new int[] {column, row};
                         };
                 for (int channel = 0; channel < picture.channels(); channel++) {
-                    upright.pixels()[(place[1] * upright.width() + place[0]) * picture.channels() + channel] =
-                            (byte) picture.sample(column, row, channel);
+                    int at = (place[1] * upright.width() + place[0]) * picture.channels() + channel;
+                    Depth.set(upright, at, picture.value(column, row, channel));
                 }
             }
         }

@@ -45,13 +45,17 @@ class OddImagesTest {
             Random random = new Random(seed);
             OddImage image = maker.of(random);
             String name = "seed " + seed + ", " + image.name();
+            Raster bytes = Depth.upperBytes(image.upright());
             for (Kernel kernel : List.of(Kernel.best(), Kernel.java())) {
                 try (Picture picture = kernel.decode(name, image.file(), 1000)) {
-                    assertSame(picture.raster(), image.upright(), name + " by " + kernel.name());
+                    assertSame(picture.raster(), bytes, name + " by " + kernel.name());
+                }
+                try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, true, 1))) {
+                    assertSame(picture.raster(), image.upright(), name + " with all bits by " + kernel.name());
                 }
             }
             if (seed % 10 == 0) {
-                assertSame(byParts(image, 1 + random.nextInt(9)), image.upright(), name + " by its parts");
+                assertSame(byParts(image, 1 + random.nextInt(9)), bytes, name + " by its parts");
             }
         }
     }
@@ -59,6 +63,9 @@ class OddImagesTest {
     private static void assertSame(Raster actual, Raster expected, String what) {
         assertThat(actual.toString()).as(what).isEqualTo(expected.toString());
         assertThat(actual.pixels()).as(what).isEqualTo(expected.pixels());
+        assertThat(actual.lowBytes().orElse(null))
+                .as(what)
+                .isEqualTo(expected.lowBytes().orElse(null));
     }
 
     /** The image put together from squares, each read by itself. */

@@ -32,7 +32,7 @@ final class PngFile {
         int orientation = random.nextInt(9);
         byte[] file = new PngFile().write(drawing, random.nextBoolean(), orientation);
         String name = "%s of %d bits, %s, orientation %d.png".formatted(kind, bits, clear, orientation);
-        return new OddImage(name, file, drawing.picture(kind == Kind.GREY && !clear), orientation);
+        return new OddImage(name, file, drawing.fullPicture(kind == Kind.GREY && !clear), orientation);
     }
 
     private byte[] write(Drawing drawing, boolean hasClearColour, int orientation) throws IOException {

@@ -15,7 +15,7 @@ final class TiffFile {
     private static final int SHORT = 3;
     private static final int LONG = 4;
     private static final Map<Kind, int[]> BITS = Map.of(
-            Kind.GREY, new int[] {1, 4, 8, 16},
+            Kind.GREY, new int[] {1, 4, 8, 10, 12, 14, 16},
             Kind.PALETTE, new int[] {1, 4, 8},
             Kind.COLOURS, new int[] {8, 16},
             Kind.INKS, new int[] {8});
@@ -32,7 +32,7 @@ final class TiffFile {
     static OddImage of(Random random) {
         Kind kind = Kind.values()[random.nextInt(4)];
         int bits = BITS.get(kind)[random.nextInt(BITS.get(kind).length)];
-        boolean clear = bits >= 8 && kind != Kind.PALETTE && random.nextInt(3) == 0;
+        boolean clear = bits % 8 == 0 && kind != Kind.PALETTE && random.nextInt(3) == 0;
         Drawing drawing = Drawing.of(random, kind, bits, clear);
         boolean negative = kind == Kind.GREY && !clear && random.nextBoolean();
         int orientation = random.nextInt(9);
@@ -43,7 +43,7 @@ final class TiffFile {
         String name = "%s of %d bits, transparency %s, negative %s, %s, big %s, orientation %d.tif"
                 .formatted(kind, bits, clear, negative, file.order, file.isBig, orientation);
         byte[] bytes = file.write(stored, 1 + random.nextInt(drawing.height()));
-        return new OddImage(name, bytes, drawing.picture(kind == Kind.GREY), orientation);
+        return new OddImage(name, bytes, drawing.fullPicture(kind == Kind.GREY), orientation);
     }
 
     private void describe(Drawing drawing, boolean negative, int orientation) {
