@@ -1,6 +1,8 @@
 package io.akkord.learn.vision;
 
-import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import io.akkord.bag.Bag;
 import io.akkord.table.schema.Column;
 import java.io.IOException;
@@ -139,7 +141,7 @@ public final class ImageModel<T> implements Operation1<Image, T> {
                 parameter.getSimpleName(),
                 "String.class or byte[].class");
         Column column = runner.decoder().column();
-        return tables.function(parameter, List.class, (Operation1) new OfCell<>(runner, onDamage))
+        return tables.function(parameter, List.class, (Operation1) new OfCell<>(runner, column.name(), onDamage))
                 .returning(
                         onDamage == OnDamage.FAIL
                                 ? column.type()
@@ -154,7 +156,7 @@ public final class ImageModel<T> implements Operation1<Image, T> {
         }
     }
 
-    private record OfCell<T>(ImageRunner<T> runner, OnDamage onDamage) implements Operation1<Object, Object> {
+    private record OfCell<T>(ImageRunner<T> runner, String column, OnDamage onDamage) implements Operation1<Object, Object> {
         @Override
         public Object apply(Object cell) throws IOException {
             Image image = cell instanceof byte[] bytes ? new Image("in a BLOB", bytes) : Image.read((String) cell);
@@ -162,7 +164,10 @@ public final class ImageModel<T> implements Operation1<Image, T> {
                 return runner.apply(image);
             }
             Processed<T> result = image.process(runner::apply);
-            return Arrays.asList(result.value(), result.isDamaged() ? result.damage() : null);
+            Map<String, @Nullable Object> struct = new LinkedHashMap<>();
+            struct.put(column, result.value());
+            struct.put("error", result.isDamaged() ? result.damage() : null);
+            return struct;
         }
     }
 }

@@ -13,6 +13,8 @@ public final class Outages {
 
     /** Classes are named, because not every worker has them. */
     private static final Set<String> PASSING = Set.of(
+            "io.akkord.learn.onnx.internal.NetworkUnavailable",
+            "io.akkord.storage.store.Unavailable",
             "java.net.SocketException",
             "java.net.UnknownHostException",
             "java.net.http.HttpTimeoutException",
