@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import java.util.stream.IntStream;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
@@ -44,6 +45,22 @@ public final class TestImages {
             samples[at] = (short) (bytes.value(at) * factor);
         }
         return Raster.of16Bits(bytes.width(), bytes.height(), bytes.channels(), samples);
+    }
+
+    public static float[] floats(Raster raster) {
+        float[] values = new float[raster.pixels().length];
+        for (int at = 0; at < values.length; at++) {
+            values[at] = raster.value(at);
+        }
+        return values;
+    }
+
+    /** Returns the largest difference between the values of two rasters. */
+    public static int apart(Raster one, Raster other) {
+        return IntStream.range(0, one.pixels().length)
+                .map(at -> Math.abs(one.value(at) - other.value(at)))
+                .max()
+                .orElseThrow();
     }
 
     public static Raster apply(Kernel kernel, Raster raster, ImageStep... steps) {

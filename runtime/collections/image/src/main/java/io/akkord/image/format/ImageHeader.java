@@ -105,7 +105,7 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
         throw new IOException("it is an unknown WebP variant");
     }
 
-    /** OpenCV darkens what is transparent, and takes other than 8 bits and small palettes for what they are not. */
+    /** OpenCV darkens what is transparent, and takes odd numbers of bits and small palettes for what they are not. */
     private static ImageHeader tiff(TiffTags tags) throws IOException {
         int bits = tags.get(TiffTags.BITS, 1);
         if (bits > Short.SIZE || tags.get(TiffTags.SAMPLE_FORMAT, 1) == FLOATING_POINT) {
@@ -118,7 +118,14 @@ public record ImageHeader(ImageFormat format, int width, int height, boolean isG
         int samples = tags.get(TiffTags.SAMPLES, 1);
         // In faxes without ends of lines OpenCV loses the last pixels, in narrow ones with them the JDK.
         boolean blackAndWhite = bits == 1 && tags.get(TiffTags.COMPRESSION, 1) != TiffTags.LINES_WITHOUT_ENDS;
-        boolean plain = ((grey && samples == 1 && (blackAndWhite || bits == Byte.SIZE))
+        // The JDK refuses 16 bits with a predictor, which is how OpenCV writes them unless told otherwise.
+        boolean predicted = bits == Short.SIZE
+                && tags.get(TiffTags.PREDICTOR, 1) == 2
+                && tags.get(TiffTags.SAMPLE_FORMAT, 1) == 1
+                && tags.get(TiffTags.PLANES, 1) == 1
+                && ((photometric == 1 && samples == 1) || (photometric == 2 && samples == 3));
+        boolean plain = (predicted
+                        || (grey && samples == 1 && (blackAndWhite || bits == Byte.SIZE))
                         || (colours && samples == 3 && bits == Byte.SIZE))
                 && tags.get(TiffTags.ORIENTATION, 1) == 1;
         return new ImageHeader(

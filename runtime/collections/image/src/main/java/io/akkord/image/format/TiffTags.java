@@ -19,6 +19,8 @@ public final class TiffTags {
     public static final int PHOTOMETRIC = 262;
     public static final int ORIENTATION = 274;
     static final int SAMPLES = 277;
+    static final int PLANES = 284;
+    static final int PREDICTOR = 317;
     static final int SAMPLE_FORMAT = 339;
 
     public static final int COLOUR_MAP = 320;

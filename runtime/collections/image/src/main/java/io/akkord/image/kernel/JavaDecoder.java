@@ -30,6 +30,16 @@ public final class JavaDecoder {
         return JdkReader.read(file, reader -> header);
     }
 
+    /** Returns whether a file has more bits per sample than a byte holds. Reads the header only. */
+    public static boolean hasMoreThan8Bits(ImageInputStream file) throws IOException {
+        return hasDepth(ImageFormat.of(file))
+                && JdkReader.read(file, reader -> reader.getRawImageType(0).getBitsPerBand(0) > Byte.SIZE);
+    }
+
+    private static boolean hasDepth(ImageFormat format) {
+        return format == ImageFormat.PNG || format == ImageFormat.TIFF;
+    }
+
     /** Returns the first image of a file, of which only one row and one column in {@code step} are kept. */
     static Raster decode(byte[] encoded, boolean isGrey, int step, boolean keepsDepth) throws IOException {
         return decode(new ByteInput(encoded), isGrey, new Rectangle(), step, keepsDepth);
@@ -43,12 +53,13 @@ public final class JavaDecoder {
      * @throws IOException if the JDK does not read such an image, or it is damaged
      */
     public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
-        return decode(file, isGrey, part, 1, false);
+        return decode(file, isGrey, part, false);
     }
 
-    /** Decodes a part like {@link #decode(ImageInputStream, boolean, Rectangle)}, but keeps up to 16 bits. */
-    public static Raster decodeFullDepth(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
-        return decode(file, isGrey, part, 1, true);
+    /** Decodes a part, with the depth that {@link Decoding#keepsDepth} describes. */
+    public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth)
+            throws IOException {
+        return decode(file, isGrey, part, 1, keepsDepth);
     }
 
     private static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, int step, boolean keepsDepth)
@@ -76,8 +87,7 @@ public final class JavaDecoder {
         ColourModel meaning = format == ImageFormat.TIFF
                 ? ColourModel.of(image.getColorModel(), TiffTags.read(file, 0))
                 : ColourModel.of(image.getColorModel(), format == ImageFormat.JPEG);
-        boolean hasDepth = format == ImageFormat.PNG || format == ImageFormat.TIFF;
-        return Samples.of(image, meaning, isGrey, keepsDepth && hasDepth);
+        return Samples.of(image, meaning, isGrey, keepsDepth && hasDepth(format));
     }
 
     private static Raster grey(BufferedImage image) {

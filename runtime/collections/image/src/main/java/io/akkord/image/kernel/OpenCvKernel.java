@@ -41,10 +41,18 @@ final class OpenCvKernel implements Kernel {
             return byJdk(name, encoded, decoding);
         }
         JpegEnd.check(name, encoded);
-        int depth = decoding.keepsDepth() && header.format() == ImageFormat.PNG ? IMREAD_ANYDEPTH : 0;
-        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | depth);
+        // OpenCV cuts 16 bits of a PNG file to their upper bytes, but it would round those of a TIFF file.
+        boolean allBits =
+                header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
+        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
         if (!image.empty()) {
-            return Orientation.upright(new OpenCvPicture(image, image.channels() == 3), encoded);
+            OpenCvPicture stored = new OpenCvPicture(image, image.channels() == 3);
+            if (stored.has16Bits() && !decoding.keepsDepth()) {
+                try (stored) {
+                    return Orientation.upright(stored.upperBytes(), encoded);
+                }
+            }
+            return Orientation.upright(stored, encoded);
         }
         image.close();
         if (header.format() == ImageFormat.TIFF) {

@@ -1,7 +1,10 @@
 package io.akkord.image.kernel;
 
+import io.akkord.image.format.UnknownFormatException;
 import io.akkord.image.raster.Raster;
 import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
+import java.io.IOException;
 
 /**
  * From an image of the JDK to a raster, sample by sample as they are stored: the JDK's own way there takes grey for linear
@@ -19,16 +22,19 @@ final class Samples {
     private Samples(BufferedImage image, ColourModel meaning) {
         this.image = image;
         this.meaning = meaning;
-        this.bits = image.getColorModel().getComponentSize();
+        // The JDK widens 9 to 15 bits of a TIFF file to the size of its samples, but its colour model does not say so.
+        this.bits = image.getRaster().getTransferType() == DataBuffer.TYPE_USHORT
+                ? image.getSampleModel().getSampleSize()
+                : image.getColorModel().getComponentSize();
     }
 
-    static Raster of(BufferedImage image, ColourModel meaning, boolean isGrey, boolean keepsDepth) {
+    static Raster of(BufferedImage image, ColourModel meaning, boolean isGrey, boolean keepsDepth) throws IOException {
         Samples samples = new Samples(image, meaning);
         boolean isWide = samples.bits[0] > Byte.SIZE && meaning.palette().length == 0 && meaning.colours() <= 3;
         return samples.raster(isGrey ? 1 : 3, keepsDepth && isWide ? Short.SIZE : Byte.SIZE);
     }
 
-    private Raster raster(int channels, int depth) {
+    private Raster raster(int channels, int depth) throws IOException {
         Raster raster = Depth.black(image.getWidth(), image.getHeight(), channels, depth);
         int bands = image.getRaster().getNumBands();
         int[] row = new int[raster.width() * bands];
@@ -79,8 +85,12 @@ final class Samples {
     }
 
     /** Returns 16 bits whose upper byte is the given one, so that a file has the same bytes at either depth. */
-    private int wide(int[] row, int from, int channel, int upper) {
+    private int wide(int[] row, int from, int channel, int upper) throws IOException {
         int band = meaning.colours() == 1 ? 0 : channel;
+        if (row[from + band] < 0) {
+            throw new UnknownFormatException(
+                    "it has negative samples, which are measurements without a defined black; read them as an array");
+        }
         long value = sixteenBits(row[from + band], bits[band]);
         if (image.isAlphaPremultiplied()) {
             int opacity = sixteenBits(row[from + meaning.colours()], bits[band]);

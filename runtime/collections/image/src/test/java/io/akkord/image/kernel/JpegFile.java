@@ -36,6 +36,11 @@ final class JpegFile {
         }
     }
 
+    /** Returns a file that stores a raster and says how the camera was held. */
+    static byte[] of(Raster stored, int orientation) {
+        return new JpegFile().write(TestImages.encode(stored, "jpeg"), orientation, false, 0);
+    }
+
     private byte[] write(byte[] plain, int orientation, boolean hasProfile, int padding) {
         bytes.write(plain, 0, 2);
         segment(0xe1, "http://ns.adobe.com/xap/1.0/\0", "<x/>".getBytes(StandardCharsets.US_ASCII));

@@ -80,11 +80,7 @@ class KernelsAgreeTest {
             Raster actual = TestImages.apply(Kernel.java(), raster, step);
             assertThat(actual.toString()).isEqualTo(expected.toString());
             assertThat(actual.bits()).isEqualTo(expected.bits());
-            int apart = 0;
-            for (int at = 0; at < expected.pixels().length; at++) {
-                apart = Math.max(apart, Math.abs(expected.value(at) - actual.value(at)));
-            }
-            assertThat(apart).as("%s of %s, seed %d", step, raster, seed).isLessThanOrEqualTo(most);
+            assertThat(TestImages.apart(expected, actual)).as("%s of %s, seed %d", step, raster, seed).isLessThanOrEqualTo(most);
         }
     }
 

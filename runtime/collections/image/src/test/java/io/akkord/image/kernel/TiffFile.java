@@ -17,7 +17,7 @@ final class TiffFile {
     private static final Map<Kind, int[]> BITS = Map.of(
             Kind.GREY, new int[] {1, 4, 8, 10, 12, 14, 16},
             Kind.PALETTE, new int[] {1, 4, 8},
-            Kind.COLOURS, new int[] {8, 16},
+            Kind.COLOURS, new int[] {8, 10, 12, 16},
             Kind.INKS, new int[] {8});
 
     private final ByteOrder order;
@@ -34,7 +34,8 @@ final class TiffFile {
         int bits = BITS.get(kind)[random.nextInt(BITS.get(kind).length)];
         boolean clear = bits % 8 == 0 && kind != Kind.PALETTE && random.nextInt(3) == 0;
         Drawing drawing = Drawing.of(random, kind, bits, clear);
-        boolean negative = kind == Kind.GREY && !clear && random.nextBoolean();
+        // The JDK refuses negatives with 9 to 15 bits.
+        boolean negative = kind == Kind.GREY && !clear && (bits <= 8 || bits == 16) && random.nextBoolean();
         int orientation = random.nextInt(9);
         TiffFile file = new TiffFile(
                 random.nextBoolean() ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN, random.nextInt(4) == 0);
