@@ -8,13 +8,13 @@ import io.akkord.image.raster.Raster;
  */
 public sealed interface Feature {
 
-    /** Computes the feature vector of an image deterministically. */
+    /** Computes the feature vector of an image deterministically, using all its bits. */
     float[] of(Raster raster);
 
     /**
      * Computes one intensity histogram per channel, normalizes each to a sum of 1, and concatenates the histograms.
      *
-     * @param bins the number of equally wide bins per channel
+     * @param bins the number of equally wide bins per channel, which span black to white at either depth
      */
     record Histogram(int bins) implements Feature {
         /** Creates a descriptor, requiring 1 to 256 bins. */
@@ -28,7 +28,7 @@ public sealed interface Feature {
         public float[] of(Raster raster) {
             int[] counts = new int[bins * raster.channels()];
             for (int at = 0; at < raster.pixels().length; at++) {
-                int bin = (raster.pixels()[at] & 0xff) * bins / 256;
+                int bin = raster.value(at) * bins / (raster.white() + 1);
                 counts[at % raster.channels() * bins + bin]++;
             }
             double pixels = (double) raster.width() * raster.height();

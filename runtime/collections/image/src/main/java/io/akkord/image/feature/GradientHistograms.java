@@ -37,10 +37,10 @@ final class GradientHistograms {
         int across = 0;
         int down = 0;
         for (int channel = 0; channel < raster.channels(); channel++) {
-            int right = raster.sample(Math.min(raster.width() - 1, x + 1), y, channel);
-            int left = raster.sample(Math.max(0, x - 1), y, channel);
-            int below = raster.sample(x, Math.min(raster.height() - 1, y + 1), channel);
-            int above = raster.sample(x, Math.max(0, y - 1), channel);
+            int right = raster.value(Math.min(raster.width() - 1, x + 1), y, channel);
+            int left = raster.value(Math.max(0, x - 1), y, channel);
+            int below = raster.value(x, Math.min(raster.height() - 1, y + 1), channel);
+            int above = raster.value(x, Math.max(0, y - 1), channel);
             if (square(right - left) + square(below - above) > square(across) + square(down)) {
                 across = right - left;
                 down = below - above;
@@ -51,14 +51,14 @@ final class GradientHistograms {
         double place = (turn < 0 ? turn + 1 : turn) * bins - 0.5;
         int first = (int) Math.floor(place);
         float second = (float) (place - first);
-        float size = (float) Math.sqrt(square(across) + square(down));
+        float size = (float) (Math.sqrt(square(across) + square(down)) / (raster.white() / 255.0));
         int cell = (y / settings.cell() * columns + x / settings.cell()) * bins;
         cells[cell + Math.floorMod(first, bins)] += size * (1 - second);
         cells[cell + Math.floorMod(first + 1, bins)] += size * second;
     }
 
-    private static int square(int value) {
-        return value * value;
+    private static double square(int value) {
+        return (double) value * value;
     }
 
     float[] blocks() {

@@ -7,14 +7,7 @@ final class CieLab {
 
     private static final double KNEE = 216.0 / 24389;
     private static final double SLOPE = 24389.0 / 27;
-    private static final double[] LINEAR = new double[256];
-
-    static {
-        for (int value = 0; value < LINEAR.length; value++) {
-            double part = value / 255.0;
-            LINEAR[value] = part <= 0.04045 ? part / 12.92 : Math.pow((part + 0.055) / 1.055, 2.4);
-        }
-    }
+    private static final double[] LINEAR = linear(255);
 
     private CieLab() {}
 
@@ -22,11 +15,12 @@ final class CieLab {
     static float[] of(Raster raster) {
         int pixels = raster.width() * raster.height();
         int channels = raster.channels();
+        double[] linear = raster.bits() == Byte.SIZE ? LINEAR : linear(raster.white());
         float[] colours = new float[pixels * 3];
         for (int pixel = 0; pixel < pixels; pixel++) {
-            double red = LINEAR[raster.pixels()[pixel * channels] & 0xff];
-            double green = LINEAR[raster.pixels()[pixel * channels + channels / 2] & 0xff];
-            double blue = LINEAR[raster.pixels()[pixel * channels + channels - 1] & 0xff];
+            double red = linear[raster.value(pixel * channels)];
+            double green = linear[raster.value(pixel * channels + channels / 2)];
+            double blue = linear[raster.value(pixel * channels + channels - 1)];
             double x = curve((0.4124564 * red + 0.3575761 * green + 0.1804375 * blue) / 0.95047);
             double y = curve(0.2126729 * red + 0.7151522 * green + 0.0721750 * blue);
             double z = curve((0.0193339 * red + 0.1191920 * green + 0.9503041 * blue) / 1.08883);
@@ -35,6 +29,16 @@ final class CieLab {
             colours[pixel * 3 + 2] = (float) (200 * (y - z));
         }
         return colours;
+    }
+
+    /** Returns the linear light of each sRGB value up to white. */
+    private static double[] linear(int white) {
+        double[] light = new double[white + 1];
+        for (int value = 0; value <= white; value++) {
+            double part = (double) value / white;
+            light[value] = part <= 0.04045 ? part / 12.92 : Math.pow((part + 0.055) / 1.055, 2.4);
+        }
+        return light;
     }
 
     private static double curve(double part) {

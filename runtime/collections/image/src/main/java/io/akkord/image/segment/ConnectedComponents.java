@@ -16,10 +16,9 @@ final class ConnectedComponents {
 
     static Segments of(Raster raster, boolean corners) {
         int channels = raster.channels();
-        byte[] samples = raster.pixels();
         return of(raster.width(), raster.height(), corners, pixel -> {
             for (int channel = 0; channel < channels; channel++) {
-                if (samples[pixel * channels + channel] != 0) {
+                if (raster.value(pixel * channels + channel) != 0) {
                     return true;
                 }
             }

@@ -30,8 +30,9 @@ final class Flooding {
     static Segments of(Raster raster, double flat, int leastArea) {
         int[] gradient = gradient(raster);
         // Sobel's weights add up to 8 for a step over two pixels.
+        double steepest = flat * 8 * (raster.white() / 255.0);
         Segments flats =
-                ConnectedComponents.of(raster.width(), raster.height(), true, pixel -> gradient[pixel] <= flat * 8);
+                ConnectedComponents.of(raster.width(), raster.height(), true, pixel -> gradient[pixel] <= steepest);
         int[] kept = new int[flats.count() + 1];
         int[] areas = flats.areas();
         int count = 0;
@@ -58,10 +59,10 @@ final class Flooding {
                 int right = Math.min(width - 1, x + 1);
                 int most = 0;
                 for (int c = 0; c < raster.channels(); c++) {
-                    int falling = raster.sample(right, below, c) - raster.sample(left, above, c);
-                    int rising = raster.sample(right, above, c) - raster.sample(left, below, c);
-                    int across = falling + rising + 2 * (raster.sample(right, y, c) - raster.sample(left, y, c));
-                    int down = falling - rising + 2 * (raster.sample(x, below, c) - raster.sample(x, above, c));
+                    int falling = raster.value(right, below, c) - raster.value(left, above, c);
+                    int rising = raster.value(right, above, c) - raster.value(left, below, c);
+                    int across = falling + rising + 2 * (raster.value(right, y, c) - raster.value(left, y, c));
+                    int down = falling - rising + 2 * (raster.value(x, below, c) - raster.value(x, above, c));
                     most = Math.max(most, Math.abs(across) + Math.abs(down));
                 }
                 gradient[y * width + x] = most;

@@ -5,7 +5,7 @@ import io.akkord.image.raster.Raster;
 /** Represents an algorithm that divides an image into labeled segments. */
 public sealed interface Segmentation {
 
-    /** Segments an image deterministically. */
+    /** Segments an image deterministically, using all its bits. */
     Segments of(Raster raster);
 
     /**
@@ -23,7 +23,7 @@ public sealed interface Segmentation {
     /**
      * Applies watershed segmentation to the image's gradient, growing segments from flat regions until they meet.
      *
-     * @param flat the largest gradient that counts as flat, in gray levels per pixel
+     * @param flat the largest gradient that counts as flat, in gray levels per pixel, where white is 255 at either depth
      * @param leastArea the minimum number of pixels in a flat region that starts a segment
      */
     record Watershed(double flat, int leastArea) implements Segmentation {

@@ -1,5 +1,6 @@
 package io.akkord.image.feature;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -93,5 +94,23 @@ class FeatureTest {
     @SuppressWarnings("deprecation") // the deprecated names must keep working
     void theDefaultHogKeepsItsEarlierName() {
         assertThat(Feature.Hog.DEFAULT).isEqualTo(new Feature.Hog(8, 2, 9)).isSameAs(Feature.Hog.USUAL);
+    }
+
+    @Test
+    void featuresOf16BitsAreThoseOfTheSameImageIn8() {
+        Raster bytes = TestImages.of(200, 160, 3, 1);
+        Raster wide = TestImages.times(bytes, 257);
+        assertThat(new Feature.Histogram(16).of(wide)).isEqualTo(new Feature.Histogram(16).of(bytes));
+        // Gradients are normalised, so they are also the same if only the lower byte has values.
+        for (Raster raster : List.of(wide, TestImages.times(bytes, 1))) {
+            assertThat(Feature.Hog.DEFAULT.of(raster))
+                    .containsExactly(Feature.Hog.DEFAULT.of(bytes), Offset.offset(1e-4f));
+        }
+        try (Picture one = Kernel.best().of(bytes);
+                Picture other = Kernel.best().of(wide)) {
+            assertThat(OrbFeatures.of(other, 50).descriptors())
+                    .isNotEmpty()
+                    .isEqualTo(OrbFeatures.of(one, 50).descriptors());
+        }
     }
 }

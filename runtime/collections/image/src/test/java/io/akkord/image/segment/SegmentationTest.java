@@ -1,5 +1,6 @@
 package io.akkord.image.segment;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,5 +116,24 @@ class SegmentationTest {
     void settingsWithoutSenseAreRefused() {
         assertThatThrownBy(() -> new Segmentation.Superpixels(1, 10)).hasMessageContaining("use a side of 2 or more");
         assertThatThrownBy(() -> new Segmentation.Watershed(Double.NaN, 1)).hasMessageContaining("NaN");
+    }
+
+    @Test
+    void segmentsOf16BitsAreThoseOfTheSameImageIn8() {
+        Raster bytes = squares(3, 2);
+        for (Segmentation way : List.of(new Segmentation.Watershed(6, 10), new Segmentation.Superpixels(10, 10))) {
+            assertThat(way.of(TestImages.times(bytes, 257)).labels()).isEqualTo(way.of(bytes).labels());
+        }
+    }
+
+    @Test
+    void valuesInTheLowerByteFormSegments() {
+        Raster bytes = squares(3, 2);
+        Raster dark = TestImages.times(bytes, 1);
+        Segmentation components = new Segmentation.Components(false);
+        assertThat(components.of(dark).labels()).isEqualTo(components.of(bytes).labels());
+        assertThat(new Segmentation.Watershed(6.0 / 257, 10).of(dark).count()).isEqualTo(7);
+        assertThat(components.of(TestImages.apply(Kernel.best(), dark, new ImageStep.Otsu())).count())
+                .isEqualTo(6);
     }
 }
