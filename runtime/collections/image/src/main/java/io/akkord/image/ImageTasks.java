@@ -2,6 +2,7 @@ package io.akkord.image;
 
 import io.akkord.image.feature.Feature;
 import io.akkord.image.feature.KeyPoints;
+import io.akkord.image.kernel.Decoding;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.OrbFeatures;
 import io.akkord.image.kernel.Picture;
@@ -82,7 +83,8 @@ public final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            read = Kernel.best().decode(file, bytes(file), work.mostPixels());
+            Decoding decoding = new Decoding(work.mostPixels(), work.keepsDepth().orElse(false), 1);
+            read = Kernel.best().decode(file, bytes(file), decoding);
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException
                     ? String.valueOf(e.getMessage())

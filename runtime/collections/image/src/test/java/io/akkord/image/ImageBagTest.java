@@ -1,5 +1,9 @@
 package io.akkord.image;
 
+import io.akkord.execution.allow.AllowList;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.execution.value.ValueCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -190,5 +194,20 @@ class ImageBagTest {
         assertThat(Images.files(folder + "/**/x/**/*.png").size()).isEqualTo(3);
         assertThat(Images.files(folder + "/**/{a,b}.png").size()).isEqualTo(2);
         assertThat(Images.files(folder + "/x/[1].png").size()).isEqualTo(1);
+    }
+
+    @Test
+    void filesKeep16BitsExceptInGraphsOfOlderClusterVersions() throws IOException {
+        Raster raster = TestImages.of16Bits(30, 20, 1, 1);
+        write("cells.tiff", raster);
+        String file = folder.resolve("cells.tiff").toString();
+        assertThat(session.compute(Images.files(file).rasters()).get(0).value()).isEqualTo(raster);
+
+        for (int version = ClusterVersion.OLDEST; version <= ClusterVersion.NEWEST; version++) {
+            ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(version);
+            Work stored = (Work) codec.decode(codec.encode(new Work(List.of(), 1000, OnDamage.FAIL)));
+            assertThat(ImageTasks.rasterOfFile(stored, file).value())
+                    .isEqualTo(ClusterFeature.IMAGE_VALUES.isIn(version) ? raster : TestImages.of(30, 20, 1, 1));
+        }
     }
 }
