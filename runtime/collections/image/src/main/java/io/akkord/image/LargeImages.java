@@ -11,8 +11,8 @@ import io.akkord.array.DType;
 import io.akkord.image.kernel.Orientation;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
+import io.akkord.image.tile.FullDepthFile;
 import io.akkord.image.tile.StepRadius;
-import io.akkord.image.tile.TileFile;
 import io.akkord.image.tile.TileSteps;
 import io.akkord.image.tile.UprightFile;
 import io.akkord.storage.Storage;
@@ -23,9 +23,10 @@ import java.util.List;
 /**
  * Processes images that are too large for one task as chunked arrays.
  *
- * <p>The axes are rows, columns and, for color images, the RGB channels. Elements are ints from 0 to 255. Each task
- * holds only a few chunks, and the result equals that of processing the entire image. Workers must allow
- * {@code io.akkord.image.**} and {@code io.akkord.array.**}.
+ * <p>The axes are rows, columns and, for color images, the RGB channels. Elements are ints from 0 to 255, except
+ * with {@link #openFullDepth(Path, int)}. Each task holds only a few chunks, and the result equals that of processing
+ * the entire image with 8 bits per sample. Workers must allow {@code io.akkord.image.**}
+ * and {@code io.akkord.array.**}.
  *
  * <pre>{@code
  * Chunked scan = LargeImages.open(Path.of("scan.tif"), 2048);
@@ -43,7 +44,8 @@ public final class LargeImages {
      * Opens an image as a lazy array in its upright orientation, reading only the header.
      *
      * <p>Each chunk's task reads its own region. Tiled and striped TIFF files are efficient, whereas PNG and JPEG files
-     * are decoded from the top for every chunk.
+     * are decoded from the top for every chunk. If the file has more than 8 bits per sample, the array has the upper 8,
+     * and a warning is logged.
      *
      * @param side the height and width of a chunk in pixels
      * @throws ImageException if the file cannot be read by region
@@ -54,24 +56,59 @@ public final class LargeImages {
 
     /** Opens an image by path or URL, like {@link #open(Path, int)}. */
     public static Chunked open(String url, int side) {
+        UprightFile source = header(url, true);
+        return Create.fromRegions(
+                chunks(source, side), DType.INT, source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
+    }
+
+    /**
+     * Opens an image like {@link #open(Path, int)}, but as floats with the values of all its bits: from 0 to 65,535 for a
+     * gray or RGB file with more than 8 bits per sample, and otherwise from 0 to 255.
+     *
+     * <p>Use the operations of arrays on the result. To pass it to {@link #apply} or {@link #save(Chunked, Path)}, first
+     * scale it to ints from 0 to 255.
+     */
+    public static Chunked openFullDepth(Path file, int side) {
+        return openFullDepth(file.toAbsolutePath().toString(), side);
+    }
+
+    /** Opens an image by path or URL, like {@link #openFullDepth(Path, int)}. */
+    public static Chunked openFullDepth(String url, int side) {
+        UprightFile source = header(url, false);
+        return Create.fromRegions(chunks(source, side), DType.FLOAT, new FullDepthFile(source));
+    }
+
+    private static UprightFile header(String url, boolean warnsOfLostBits) {
         String path = Storage.isUrl(url)
                 ? Storage.absolute(url)
                 : LocalPath.withSlashes(FileNames.path(url).toAbsolutePath().toString());
-        UprightFile source = Recorded.value("the header of the image " + path, () -> UprightFile.of(path));
-        TileFile stored = source.stored();
+        return Recorded.value("the header of the image " + path, () -> {
+            UprightFile source = UprightFile.of(path);
+            if (warnsOfLostBits && source.stored().losesBits()) {
+                System.getLogger(LargeImages.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "The image " + FileNames.bare(path) + " has more than 8 bits per sample, but"
+                                        + " LargeImages.open keeps only the upper 8. To keep all of them, use"
+                                        + " LargeImages.openFullDepth.");
+            }
+            return source;
+        });
+    }
+
+    private static Chunks chunks(UprightFile source, int side) {
         long rows = source.size()[0];
         long columns = source.size()[1];
-        Chunks chunks = stored.channels() == 1
+        return source.stored().channels() == 1
                 ? Chunks.regular(new long[] {rows, columns}, side, side)
                 : Chunks.regular(new long[] {rows, columns, CHANNELS}, side, side, CHANNELS);
-        return Create.fromRegions(chunks, DType.INT, source.orientation() == Orientation.UPRIGHT ? stored : source);
     }
 
     /**
      * Returns a lazy array that applies the steps in order to each chunk, with enough overlap for all steps.
      *
-     * <p>The supported steps are brightness, contrast, grayscale, color conversion, blur, median, sharpen, and fixed
-     * and adaptive thresholds. For geometric changes, slice, flip or transpose the array.
+     * <p>The supported steps are brightness, contrast, intensity rescaling, grayscale, color conversion, blur, median,
+     * sharpen, and fixed and adaptive thresholds. For geometric changes, slice, flip or transpose the array.
      *
      * @param image an int array with the shape (rows, columns) or (rows, columns, 3)
      * @throws IllegalArgumentException if the array is not an image or a step is unsupported

@@ -20,7 +20,9 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -69,6 +71,7 @@ class LargeImagesTest {
         Stream<List<ImageStep>> everywhere = Stream.of(
                 List.of(new ImageStep.Brightness(0.5), new ImageStep.Contrast(1.4)),
                 List.of(new ImageStep.Grey()),
+                List.of(new ImageStep.RescaleIntensity(30, 180)),
                 List.of(new ImageStep.Blur(0.7)),
                 List.of(new ImageStep.Blur(3.2), new ImageStep.Threshold(90)),
                 List.of(new ImageStep.Sharpen(1.5, 1.1), new ImageStep.Blur(1.3)));
@@ -226,5 +229,26 @@ class LargeImagesTest {
                     .isInstanceOf(ImageException.class)
                     .hasMessageContaining(file.toString());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"png", "tiff"})
+    void sixteenBitsAreCutWithAWarningOrOpenedInFull(String format) throws IOException {
+        Raster raster = TestImages.of16Bits(WIDTH, HEIGHT, 3, 1);
+        Path wide = Files.write(folder.resolve("wide"), TestImages.encode(raster, format));
+        Path plain = Files.write(folder.resolve("plain"), TestImages.encode(TestImages.of(9, 9, 3, 1), format));
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger(LargeImages.class.getName());
+        log.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            assertThat(compute(LargeImages.open(wide, 40)).ints()).isEqualTo(block(raster).ints());
+            assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
+            assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warnings).singleElement().asString().contains("/wide has more than 8 bits", "openFullDepth");
+        assertThatThrownBy(() -> LargeImages.apply(LargeImages.openFullDepth(wide, 40), new ImageStep.Blur(1)))
+                .hasMessageContaining("ints from 0 to 255");
     }
 }

@@ -50,16 +50,27 @@ public record TileFile(String file, int width, int height, int channels) impleme
         if (shape[0] == 0 || shape[1] == 0) {
             return Block.of(new int[0], shape);
         }
-        Rectangle part = new Rectangle((int) region.index(1, 0), (int) region.index(0, 0), shape[1], shape[0]);
-        return TileSteps.block(open(file, in -> read(in, part)));
+        return TileSteps.block(read(region, false));
     }
 
-    private Raster read(ImageInputStream in, Rectangle part) throws IOException {
+    /** Returns whether {@link #apply} leaves out lower bits of the samples. Reads the header. */
+    public boolean losesBits() {
+        return open(file, JavaDecoder::hasMoreThan8Bits);
+    }
+
+    /** Reads a region that is not empty. */
+    Raster read(Region region, boolean keepsDepth) {
+        int[] shape = region.shape();
+        Rectangle part = new Rectangle((int) region.index(1, 0), (int) region.index(0, 0), shape[1], shape[0]);
+        return open(file, in -> read(in, part, keepsDepth));
+    }
+
+    private Raster read(ImageInputStream in, Rectangle part, boolean keepsDepth) throws IOException {
         ImageHeader header = JavaDecoder.header(in);
         if (header.width() != width || header.height() != height) {
             throw new ImageException("the image " + file + " has changed size since the graph was built: "
                     + header.width() + " x " + header.height() + " instead of " + width + " x " + height);
         }
-        return JavaDecoder.decode(in, channels == 1, part);
+        return JavaDecoder.decode(in, channels == 1, part, keepsDepth);
     }
 }

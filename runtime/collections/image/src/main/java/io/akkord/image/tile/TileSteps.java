@@ -27,12 +27,19 @@ public record TileSteps(List<ImageStep> steps) implements Operation1<Block, Bloc
         if (block.size() == 0) {
             return block;
         }
-        Picture picture = Kernel.best().of(raster(block));
+        return block(applyTo(raster(block)));
+    }
+
+    Raster applyTo(Raster raster) {
+        if (steps.isEmpty()) {
+            return raster;
+        }
+        Picture picture = Kernel.best().of(raster);
         try {
             for (ImageStep step : steps) {
                 picture = picture.apply(step);
             }
-            return block(picture.raster());
+            return picture.raster();
         } finally {
             picture.close();
         }

@@ -43,7 +43,7 @@ public record UprightFile(TileFile stored, Orientation orientation) implements O
     }
 
     /** Where a part lies in the file. */
-    private Region region(Region upright) {
+    Region region(Region upright) {
         int rows = orientation.isOnItsSide() ? 1 : 0;
         int columns = 1 - rows;
         long top = upright.from()[rows];

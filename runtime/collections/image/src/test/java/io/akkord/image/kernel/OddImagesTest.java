@@ -1,9 +1,12 @@
 package io.akkord.image.kernel;
 
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.image.LargeImages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.array.Block;
 import io.akkord.array.Region;
+import io.akkord.image.TestImages;
 import io.akkord.image.raster.Raster;
 import io.akkord.image.tile.TileSteps;
 import io.akkord.image.tile.UprightFile;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -42,7 +46,8 @@ class OddImagesTest {
 
     private void check(Maker maker) throws IOException {
         for (int seed = 0; seed < FILES; seed++) {
-            Random random = new Random(seed);
+            // The first numbers of neighbouring seeds are almost equal, so they would all choose one kind of file.
+            Random random = new Random(new SplittableRandom(seed).nextLong());
             OddImage image = maker.of(random);
             String name = "seed " + seed + ", " + image.name();
             Raster bytes = Depth.upperBytes(image.upright());
@@ -56,6 +61,9 @@ class OddImagesTest {
             }
             if (seed % 10 == 0) {
                 assertSame(byParts(image, 1 + random.nextInt(9)), bytes, name + " by its parts");
+                assertThat(valuesByParts(image, 1 + random.nextInt(9)))
+                        .as(name)
+                        .isEqualTo(TestImages.floats(image.upright()));
             }
         }
     }
@@ -66,6 +74,14 @@ class OddImagesTest {
         assertThat(actual.lowBytes().orElse(null))
                 .as(what)
                 .isEqualTo(expected.lowBytes().orElse(null));
+    }
+
+    private float[] valuesByParts(OddImage image, int side) throws IOException {
+        try (InlineSession session = new InlineSession()) {
+            return LargeImages.openFullDepth(Files.write(folder.resolve("image"), image.file()), side)
+                    .compute(session)
+                    .floats();
+        }
     }
 
     /** The image put together from squares, each read by itself. */
