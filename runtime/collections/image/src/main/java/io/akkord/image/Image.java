@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import java.util.Locale;
 import java.io.IOException;
 import java.util.Arrays;
 import io.akkord.image.raster.Box;
@@ -67,6 +68,24 @@ public record Image(String name, byte[] bytes) {
         try (Picture picture = Kernel.best().of(raster)) {
             return new Image(name, picture.encode(raster.bits() > Byte.SIZE ? "png" : "bmp", OutputFiles.QUALITY));
         }
+    }
+
+    /**
+     * Writes the image in the calling thread, replacing any existing file atomically. Lossy formats get a quality of 90.
+     *
+     * @param url the path or URL of the file, whose extension selects the format
+     * @see Images#write
+     */
+    public Saved write(String url) throws IOException {
+        String ending = url.substring(url.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        OutputFiles.requireFormat(ending, OutputFiles.QUALITY);
+        byte[] file = encode(ending, OutputFiles.QUALITY);
+        Storage.guarded().write(url, Storage.Content.of(file));
+        return OutputFiles.saved(Storage.absolute(url), file);
+    }
+
+    byte[] encode(String ending, int quality) {
+        return encoded().decode(List.of(), picture -> picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality));
     }
 
     /** Returns the width in pixels, which is read from the header. */
@@ -190,7 +209,7 @@ public record Image(String name, byte[] bytes) {
         return encoded().decode(List.of(), picture -> function.apply(picture.raster()));
     }
 
-    EncodedImage encoded() {
+    private EncodedImage encoded() {
         return new EncodedImage(name, bytes);
     }
 

@@ -16,9 +16,6 @@ import io.akkord.storage.store.Guard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -135,15 +132,9 @@ public final class ImageTasks {
         byte[] encoded = picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality);
         try {
             FileNames.write(target, Storage.Content.of(encoded));
-            return new Saved(
-                    target,
-                    encoded.length,
-                    HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded)));
+            return OutputFiles.saved(target, encoded);
         } catch (IOException e) {
             throw new ImageException("the file " + target + " cannot be written: " + e.getMessage(), e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

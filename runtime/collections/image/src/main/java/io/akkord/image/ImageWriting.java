@@ -21,8 +21,7 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
     public Processed<Saved> apply(Image image) throws IOException {
         String target = Storage.resolve(folder, OutputFiles.relativeStem(image.name()) + "." + ending);
         OutputFiles.requireApart(List.of(target), List.of(image.name()));
-        byte[] encoded = image.encoded()
-                .decode(List.of(), picture -> picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality));
+        byte[] encoded = image.encode(ending, quality);
         Storage storage = Storage.guarded();
         if (overwrites) {
             storage.write(target, Storage.Content.of(encoded));

@@ -1,5 +1,6 @@
 package io.akkord.cluster.predict;
 
+import io.akkord.storage.store.Location;
 import io.akkord.array.NumpyFiles;
 import io.akkord.image.Images;
 import io.akkord.learn.Inference;
@@ -18,25 +19,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * What is to be predicted, as the command line names it.
- *
- * @param wanted what the model takes
- */
-record InputFile(String text, Layout wanted) {
+/** What is to be predicted, as the command line names it. */
+record InputFile(String text) {
 
-    Table predicted(Inference inference, Tables tables) throws IOException {
+    /** @param wanted what the model takes */
+    Table predicted(Inference inference, Tables tables, Layout wanted) throws IOException {
         if (text.matches("(?is)read_\\w+\\s*\\(.*\\)")) {
             return inference.predict(tables.sql("from " + text));
         } else if (text.toLowerCase(Locale.ROOT).endsWith(".npy")) {
             return inference.predictAsTable(NumpyFiles.open(text));
         }
-        return isOfImages() ? inference.predictImages(text) : inference.predict(table(tables));
+        return isOfImages(wanted) ? inference.predictImages(text) : inference.predict(table(tables, wanted));
     }
 
-    boolean isOfImages() throws IOException {
+    boolean isOfImages(Layout wanted) throws IOException {
         boolean takesImages = wanted.shape().size() == 3 && wanted.names().isEmpty();
-        return Images.isImage(text) || (takesImages && isFolder());
+        return Images.isImage(text) || (takesImages && (text.matches("(?is).*(\\*|\\}|\\.hei[cf]|\\.avif)") || isFolder()));
+    }
+
+    /** Returns the absolute directory that contains all images. */
+    String folder() throws IOException {
+        String place = Storage.absolute(text);
+        if (isFolder()) {
+            return place;
+        }
+        return Storage.unguarded().find(text).isPresent()
+                ? place.replaceFirst("(?s)\\?.*", "").replaceFirst("[^/]*$", "")
+                : place.replaceFirst("(?s)[^/]*[*?{\\[].*", "");
+    }
+
+    /** Returns whether files that are written to a directory could be taken for input, or replace it. */
+    boolean mayContain(String directory) throws IOException {
+        return Storage.unguarded().find(text).isEmpty() && Location.of(folder()).contains(Location.of(directory));
     }
 
     private boolean isFolder() throws IOException {
@@ -48,7 +62,7 @@ record InputFile(String text, Layout wanted) {
      * The model knows better than a guess: a text stays one where all its values look like numbers, and a cell that is no number is
      * named with its row.
      */
-    private Table table(Tables tables) {
+    private Table table(Tables tables, Layout wanted) {
         Table guessed = tables.sql("from " + Sql.text(text));
         if (!Compression.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
             return guessed;

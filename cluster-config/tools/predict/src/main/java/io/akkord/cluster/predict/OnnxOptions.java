@@ -81,7 +81,16 @@ final class OnnxOptions {
         return features.isEmpty() ? model : model.withFeatures(features);
     }
 
-    private List<String> classNames() {
+    ImageOptions images() {
+        return images;
+    }
+
+    /** Returns whether a flag is given that applies only to the column {@code prediction}. */
+    boolean describesPrediction() {
+        return softmax || !features.isEmpty();
+    }
+
+    List<String> classNames() {
         if (classesFile == null) {
             return classes;
         }

@@ -1,5 +1,11 @@
 package io.akkord.cluster.predict;
 
+import io.akkord.bag.Bag;
+import io.akkord.cluster.console.ConsoleServer;
+import io.akkord.image.Image;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
+import io.akkord.api.SettingsException;
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -31,7 +37,10 @@ import picocli.CommandLine.Parameters;
             "Applies a saved model to a table, an array or images.",
             "The result contains the input rows in their original order, with an added prediction"
                     + " column. Features are matched to columns by name. For example, run: akkord predict MODEL"
-                    + " rows.csv"
+                    + " rows.csv",
+            "With --top, --detect, --segment, --embed or --gallery, an ONNX network classifies images, finds objects,"
+                    + " computes masks, or recognizes images. For example, run: akkord predict faces.onnx photos --detect"
+                    + " ssd --draw found"
         })
 final class PredictCommand implements Callable<Integer> {
 
@@ -46,6 +55,12 @@ final class PredictCommand implements Callable<Integer> {
     @Mixin
     private final OnnxOptions onnx = new OnnxOptions();
 
+    @Mixin
+    private final VisionOptions vision = new VisionOptions();
+
+    @Mixin
+    private final DrawingOptions drawing = new DrawingOptions();
+
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
@@ -57,7 +72,7 @@ final class PredictCommand implements Callable<Integer> {
             index = "1",
             paramLabel = "FILE",
             description = "Specifies the input: CSV, JSON or Parquet data (a file, directory or glob pattern), an"
-                    + " .npy file, an image, or a directory of images. To set reader options, pass"
+                    + " .npy file, an image, or a directory or glob pattern of images. To set reader options, pass"
                     + " read_csv('FILE', OPTION = VALUE).")
     private String file = "";
 
@@ -71,6 +86,11 @@ final class PredictCommand implements Callable<Integer> {
             description = "Includes only these input columns in the result. By default, all columns are included.")
     private List<String> kept = new ArrayList<>();
 
+    @Option(
+            names = "--skip-damaged",
+            description = "Gives an image that cannot be decoded a row with an error column, instead of failing.")
+    private boolean skipsDamaged;
+
     PredictCommand(CommandContext context) {
         this.context = context;
     }
@@ -79,12 +99,10 @@ final class PredictCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         ResultWriter writer = results.writer(context.terminal(), cluster.json());
         try {
-            Model loaded = Models.load(place);
-            boolean guessesImages =
-                    place.matches("(?s).*\\.onnx(\\?.*)?") && new InputFile(file, loaded.layout()).isOfImages();
-            Model model = onnx.applyTo(loaded, guessesImages, context.terminal()::say);
+            InputFile input = new InputFile(file);
+            boolean isVision = vision.isGiven() || drawing.draws() || drawing.writesMasks();
             return CommandSession.run(
-                    cluster, context.connector(), session -> give(predicted(session, model, writer), writer));
+                    cluster, context.connector(), isVision ? withNetwork(input, writer) : withModel(input, writer));
         } catch (LearnException
                 | TableException
                 | IOException
@@ -94,12 +112,68 @@ final class PredictCommand implements Callable<Integer> {
         }
     }
 
-    private Table predicted(Session session, Model model, ResultWriter writer) throws IOException {
-        Inference plain = Inference.of(session, model);
-        Table all = new InputFile(file, model.layout())
-                .predicted(
-                        probabilities ? plain.withProbabilities() : plain,
-                        Tables.in(session).onGuess(writer.guesses()));
+    private CommandSession.Work withModel(InputFile input, ResultWriter writer) throws IOException {
+        Model loaded = Models.load(place);
+        boolean isOfImages = input.isOfImages(loaded.layout());
+        boolean isBareFile = place.matches("(?s).*\\.onnx(\\?.*)?");
+        Model model = onnx.applyTo(loaded, isBareFile && isOfImages, context.terminal()::say);
+        return session -> {
+            Inference plain = Inference.of(session, model).onDamage(onDamage());
+            Table all = input.predicted(
+                    probabilities ? plain.withProbabilities() : plain,
+                    Tables.in(session).onGuess(writer.guesses()),
+                    model.layout());
+            if (isOfImages) {
+                giveWithProgress(session, all, writer);
+            } else {
+                give(keptColumns(all), writer);
+            }
+        };
+    }
+
+    private CommandSession.Work withNetwork(InputFile input, ResultWriter writer) {
+        vision.check(drawing);
+        if (probabilities || !kept.isEmpty() || onnx.describesPrediction()) {
+            throw new SettingsException("--probabilities, --keep, --softmax and --features do not apply to top classes,"
+                    + " boxes, masks, embeddings and drawings; leave them out");
+        }
+        return session -> {
+            VisionOptions.Job<?> job = vision.job(
+                    place,
+                    new VisionOptions.Context(
+                            session, onnx.images(), onnx.classNames(), onDamage(), context.terminal()::say));
+            giveWithProgress(session, rowsOf(job, session, input, writer), writer);
+        };
+    }
+
+    private <T> Table rowsOf(VisionOptions.Job<T> job, Session session, InputFile input, ResultWriter writer)
+            throws IOException {
+        Bag<Image> images = Images.in(session).read(file);
+        return drawing.job(job.model(), job.report(), input, writer.overwrites())
+                .table(Tables.in(session), images, onDamage());
+    }
+
+    private OnDamage onDamage() {
+        return skipsDamaged ? OnDamage.SKIP : OnDamage.FAIL;
+    }
+
+    /** A job on images is long, so an existing output file is refused before it starts. */
+    @SuppressWarnings("try") // The console only has to stay open.
+    private void giveWithProgress(Session session, Table table, ResultWriter writer) throws IOException {
+        if (results.out().isPresent()) {
+            writer.requireWritable(results.out().get());
+        }
+        try (ConsoleServer console = drawing.console(session, context.terminal()::say);
+                Progress computed = Progress.computing(session, table, context.terminal())) {
+            give(keptColumns(computed.rows()), writer);
+            long damaged = skipsDamaged ? computed.rows().where("error IS NOT NULL").count() : 0;
+            if (damaged > 0) {
+                context.terminal().say("damaged images: " + damaged + "; the column error gives the reasons");
+            }
+        }
+    }
+
+    private Table keptColumns(Table all) {
         if (kept.isEmpty()) {
             return all;
         }

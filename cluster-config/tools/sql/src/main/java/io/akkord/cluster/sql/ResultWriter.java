@@ -43,10 +43,15 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
         write(table.write(), file);
     }
 
-    void write(TableWriter table, String file) throws IOException {
+    /** Refuses a file that exists, unless it is to be replaced. */
+    public void requireWritable(String file) throws IOException {
         if (!overwrites && Storage.unguarded().find(file).isPresent()) {
             throw new TableException(file + " exists; choose another name, or pass --overwrite");
         }
+    }
+
+    void write(TableWriter table, String file) throws IOException {
+        requireWritable(file);
         long written = (overwrites ? table.overwrite() : table).file(file);
         remark(String.format(Locale.ROOT, "wrote %,d %s to %s", written, written == 1 ? "row" : "rows", file));
     }

@@ -6,7 +6,6 @@ import io.akkord.table.schema.Column;
 import java.util.Comparator;
 import java.util.List;
 import io.akkord.api.Operation1;
-import io.akkord.api.Portable;
 import io.akkord.learn.fitting.Require;
 import io.akkord.table.value.TypeInference;
 /**
@@ -72,7 +71,7 @@ public final class BoxDecoder implements Decoder<List<Box>> {
      * @param candidates returns the boxes that the network proposes, in pixels of the network's input
      */
     public static BoxDecoder of(Operation1<NetworkOutput, List<Box>> candidates) {
-        return with(new BoxLayout.Custom(Portable.of(candidates)));
+        return with(new BoxLayout.Custom(new UserFunction<>(candidates)));
     }
 
     /** Returns a copy that keeps the boxes whose score is above the given one. The default is 0.5. */

@@ -3,18 +3,16 @@ package io.akkord.learn.vision;
 import java.util.ArrayList;
 import io.akkord.image.raster.Box;
 import java.util.List;
-import io.akkord.api.Operation1;
-import io.akkord.api.Portable;
 /** Reads the candidates of one family of detectors, in pixels of the network's input. */
 sealed interface BoxLayout {
 
     /** May leave out the candidates whose score is not above the threshold. */
     List<Box> candidates(NetworkOutput output, double threshold) throws Exception;
 
-    record Custom(Portable<Operation1<NetworkOutput, List<Box>>> function) implements BoxLayout {
+    record Custom(UserFunction<List<Box>> function) implements BoxLayout {
         @Override
         public List<Box> candidates(NetworkOutput output, double threshold) throws Exception {
-            return function.get().apply(output);
+            return function.apply(output);
         }
     }
 

@@ -8,7 +8,6 @@ import io.akkord.image.raster.Mask;
 import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.api.Operation1;
 import java.util.Optional;
-import io.akkord.api.Portable;
 import io.akkord.learn.data.Tensor;
 /**
  * Turns the outputs of a network for one image into a result. The factories cover labels, masks, embeddings and your own
@@ -75,6 +74,6 @@ public sealed interface Decoder<T>
      * @param function is sent to the workers like any operation, and must not return null
      */
     static <T> Decoder<T> of(Class<T> type, Operation1<NetworkOutput, T> function) {
-        return new FunctionDecoder<>(ClassToken.of(type), Portable.of(function));
+        return new FunctionDecoder<>(ClassToken.of(type), new UserFunction<>(function));
     }
 }

@@ -147,7 +147,7 @@ public final class NetworkOutput {
 
     String onlyName(String kind) {
         if (tensors.size() != 1) {
-            throw refusal(kind, "one output, which OnnxNetwork.withOutput or --layer can select");
+            throw refusal(kind, "a single output");
         }
         return tensors.keySet().iterator().next();
     }
@@ -175,7 +175,7 @@ public final class NetworkOutput {
     }
 
     LearnException refusal(String kind, String expected) {
-        return new LearnException("the network is not " + kind + ", which gives " + expected + "; it gives " + tensors
-                + ", so choose another decoder, or write one with Decoder.of or BoxDecoder.of");
+        return new LearnException("the network is not " + kind + ", because it gives " + tensors + " instead of " + expected
+                + "; choose another decoder or output, or write a decoder with Decoder.of or BoxDecoder.of");
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.cluster.console.page;
 
+import java.util.Optional;
 import io.akkord.cluster.cli.output.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,14 +18,16 @@ import java.util.PriorityQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The newest images in a folder into which a graph writes. They are sent as they are, so only small ones. */
+/** The newest images in a folder into which a graph writes. Small files are sent as they are, and others as thumbnails. */
 final class Gallery extends SimpleFileVisitor<Path> {
 
     private static final int SHOWN = 24;
     private static final int MOST_BYTES = 100_000;
     private static final Pattern NAME = Pattern.compile("(?i)[^.].*\\.(png|jpe?g)");
 
-    private record Found(Path file, FileTime time) {}
+    private static final Thumbnails THUMBNAILS = new Thumbnails();
+
+    private record Found(Path file, FileTime time, long bytes) {}
 
     private final PriorityQueue<Found> newest = new PriorityQueue<>(Comparator.comparing(Found::time));
 
@@ -39,16 +42,15 @@ final class Gallery extends SimpleFileVisitor<Path> {
         }
         return gallery.newest.stream()
                 .sorted(Comparator.comparing(Found::time).reversed())
-                .flatMap(found -> json(folder.relativize(found.file()).toString(), found.file()))
+                .flatMap(found -> json(folder.relativize(found.file()).toString(), found))
                 .toList();
     }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
         if (facts.isRegularFile()
-                && facts.size() <= MOST_BYTES
                 && NAME.matcher(String.valueOf(file.getFileName())).matches()) {
-            newest.add(new Found(file, facts.lastModifiedTime()));
+            newest.add(new Found(file, facts.lastModifiedTime(), facts.size()));
         }
         if (newest.size() > SHOWN) {
             newest.remove();
@@ -62,11 +64,15 @@ final class Gallery extends SimpleFileVisitor<Path> {
         return FileVisitResult.CONTINUE;
     }
 
-    private static Stream<Json> json(String name, Path file) {
-        String type = name.toLowerCase(Locale.ROOT).endsWith(".png") ? "png" : "jpeg";
+    private static Stream<Json> json(String name, Found found) {
+        boolean isSmall = found.bytes <= MOST_BYTES;
+        String type = isSmall && name.toLowerCase(Locale.ROOT).endsWith(".png") ? "png" : "jpeg";
         try {
-            String data = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
-            return Stream.of(Json.object().put("name", name).put("data", "data:image/" + type + ";base64," + data));
+            Optional<byte[]> content =
+                    isSmall ? Optional.of(Files.readAllBytes(found.file)) : THUMBNAILS.of(found.file, found.time);
+            return content.stream()
+                    .map(Base64.getEncoder()::encodeToString)
+                    .map(data -> Json.object().put("name", name).put("data", "data:image/" + type + ";base64," + data));
         } catch (IOException gone) {
             return Stream.empty();
         }

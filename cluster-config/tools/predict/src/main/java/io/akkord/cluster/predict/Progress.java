@@ -1,0 +1,79 @@
+package io.akkord.cluster.predict;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphHandle;
+import io.akkord.learn.vision.internal.ImageJob;
+import io.akkord.learn.internal.image.ImageTable;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Objects;
+import io.akkord.api.Session;
+import io.akkord.table.Table;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.Tables;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import java.util.concurrent.TimeUnit;
+import io.akkord.cluster.cli.output.ProgressBar;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
+import io.akkord.table.query.Query;
+
+/** Computes all rows of a table while it shows the progress, and keeps them in a graph until it is closed. */
+final class Progress implements AutoCloseable {
+
+    private final Session session;
+    private final GraphHandle<?> graph;
+    private final Table rows;
+
+    private Progress(Session session, GraphHandle<?> graph, Table rows) {
+        this.session = session;
+        this.graph = graph;
+        this.rows = rows;
+    }
+
+    static Progress computing(Session session, Table table, Terminal terminal) {
+        Query query = table.tasks().query();
+        List<Task<Partition>> partitions = query.partitions(new Rows.Keep());
+        GraphHandle<List<Boolean>> graph = session.submit(Task.gather(IntStream.range(0, partitions.size())
+                .mapToObj(i -> partitions.get(i).withKey(key(i)).checkpointed().map(ImageJob::isStored))
+                .toList()));
+        try (ProgressBar bar = terminal.progress("predicting", partitions.size())) {
+            graph.onProgress(status -> bar.update(status.recorded(), status.tasks(), "tasks"));
+            graph.await();
+        } catch (TaskFailedException failed) {
+            throw new TableException(
+                    String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage()), failed);
+        } catch (AkkordException stopped) {
+            cancel(graph);
+            throw stopped;
+        }
+        List<Task<Partition>> stored = IntStream.range(0, partitions.size())
+                .mapToObj(i -> Task.of(graph.id(), key(i), Partition.class))
+                .toList();
+        return new Progress(session, graph, ImageTable.of(Tables.in(session), query.columns(), stored));
+    }
+
+    /** An interrupt must not keep the request from being sent. */
+    private static void cancel(GraphHandle<?> graph) {
+        graph.cancel("akkord predict was stopped")
+                .toCompletableFuture()
+                .orTimeout(2, TimeUnit.SECONDS)
+                .handle((status, unanswered) -> true)
+                .join();
+    }
+
+    private static String key(int partition) {
+        return "rows-" + partition;
+    }
+
+    Table rows() {
+        return rows;
+    }
+
+    @Override
+    public void close() {
+        session.delete(graph.id());
+    }
+}
