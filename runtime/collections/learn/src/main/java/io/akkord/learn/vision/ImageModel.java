@@ -1,5 +1,6 @@
 package io.akkord.learn.vision;
 
+import io.akkord.api.internal.Recorded;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,16 +37,26 @@ import io.akkord.api.Task;
  * Table all = detector.predict(Tables.in(akkord), Images.in(akkord).read("photos"));
  * }</pre>
  *
+ * @param network the network, which has one open input
+ * @param preprocessing the preprocessing, including the range and the channel order that the network's file declares
+ * @param decoder turns the outputs for one image into its result
+ * @param classes the names of the classes, or an empty list if they are numbered
+ * @param batchSize the maximum number of images per run of the network, or 0 for the default
+ * @param onDamage the policy for images that cannot be decoded
  * @param <T> the result for one image
  */
-public final class ImageModel<T> implements Operation1<Image, T> {
+public record ImageModel<T>(
+        OnnxNetwork network,
+        ImagePreprocessing preprocessing,
+        Decoder<T> decoder,
+        List<String> classes,
+        int batchSize,
+        OnDamage onDamage)
+        implements Operation1<Image, T> {
 
-    private final ImageRunner<T> runner;
-    private final OnDamage onDamage;
-
-    private ImageModel(ImageRunner<T> runner, OnDamage onDamage) {
-        this.runner = runner;
-        this.onDamage = onDamage;
+    /** Creates a model without checking it. Applications call {@link #of} instead. */
+    public ImageModel {
+        classes = List.copyOf(classes);
     }
 
     /**
@@ -56,17 +67,23 @@ public final class ImageModel<T> implements Operation1<Image, T> {
      * @throws LearnException if the network takes no such images, or its outputs are not what the decoder expects
      */
     public static <T> ImageModel<T> of(OnnxNetwork network, ImagePreprocessing preprocessing, Decoder<T> decoder) {
-        return new ImageModel<>(ImageRunner.checked(network, preprocessing, decoder), OnDamage.FAIL);
+        return new ImageModel<>(network, preprocessing, decoder, List.of(), 0, OnDamage.FAIL).checked();
     }
 
-    /** Returns the preprocessing, including the range and the channel order that the network's file declares. */
-    public ImagePreprocessing preprocessing() {
-        return runner.preprocessing();
+    /** The outcome is recorded, because the file may be gone when a workflow is replayed. */
+    private ImageModel<T> checked() {
+        ImagePreprocessing complete = Recorded.value(
+                "the network " + network.digest() + " for " + classes.size() + " classes and " + preprocessing, () -> {
+                    try (ImageRunner<T> runner = ImageRunner.of(this)) {
+                        return runner.probe();
+                    }
+                });
+        return new ImageModel<>(network, complete, decoder, classes, batchSize, onDamage);
     }
 
     /** Returns a copy with names for the classes, in the order of the network's outputs. By default, classes are numbered. */
     public ImageModel<T> withClasses(List<String> names) {
-        return new ImageModel<>(runner.withClasses(names), onDamage);
+        return new ImageModel<>(network, preprocessing, decoder, names, batchSize, onDamage).checked();
     }
 
     /**
@@ -76,7 +93,7 @@ public final class ImageModel<T> implements Operation1<Image, T> {
      */
     public ImageModel<T> withBatchSize(int images) {
         Require.atLeast("the batch size", images, 1);
-        return new ImageModel<>(runner.withBatchSize(images), onDamage);
+        return new ImageModel<>(network, preprocessing, decoder, classes, images, onDamage);
     }
 
     /**
@@ -86,7 +103,7 @@ public final class ImageModel<T> implements Operation1<Image, T> {
      * @see Image#process
      */
     public ImageModel<T> onDamage(OnDamage policy) {
-        return new ImageModel<>(runner, policy);
+        return new ImageModel<>(network, preprocessing, decoder, classes, batchSize, policy);
     }
 
     /**
@@ -96,19 +113,21 @@ public final class ImageModel<T> implements Operation1<Image, T> {
      */
     @Override
     public T apply(Image image) {
-        return runner.apply(image);
+        try (ImageRunner<T> runner = ImageRunner.of(this)) {
+            return runner.apply(image);
+        }
     }
 
     /** Predicts some images, such as the crops of one photo, in batches in the calling thread. The results are in their order. */
     public List<Processed<T>> predict(List<Image> images) {
-        try (Stream<Processed<T>> results = runner.applyAll(images.iterator(), onDamage)) {
-            return results.toList();
+        try (ImageRunner<T> runner = ImageRunner.of(this)) {
+            return runner.applyAll(images.iterator()).toList();
         }
     }
 
     /** Returns a lazy bag with one result per image, in the same order. Each task holds one batch of images at a time. */
     public Bag<Processed<T>> predict(Bag<Image> images) {
-        return images.mapPartitions(new OfPartition<>(runner, onDamage));
+        return images.mapPartitions(new OfPartition<>(this));
     }
 
     /**
@@ -118,7 +137,7 @@ public final class ImageModel<T> implements Operation1<Image, T> {
      */
     public Table predict(Tables tables, Bag<Image> images) {
         ImageTable table = new ImageTable(
-                ImageTable.columns(List.of(ImageTable.FILE, runner.decoder().column()), onDamage), onDamage);
+                ImageTable.columns(List.of(ImageTable.FILE, decoder.column()), onDamage), onDamage);
         return ImageTable.of(
                 tables,
                 table.columns(),
@@ -140,30 +159,31 @@ public final class ImageModel<T> implements Operation1<Image, T> {
                 "the parameter of the function",
                 parameter.getSimpleName(),
                 "String.class or byte[].class");
-        Column column = runner.decoder().column();
-        return tables.function(parameter, List.class, (Operation1) new OfCell<>(runner, column.name(), onDamage))
+        Column column = decoder.column();
+        return tables.function(parameter, List.class, (Operation1) new OfCell<>(this, column.name()))
                 .returning(
                         onDamage == OnDamage.FAIL
                                 ? column.type()
                                 : "STRUCT(" + column.name() + " " + column.type() + ", error VARCHAR)");
     }
 
-    private record OfPartition<T>(ImageRunner<T> runner, OnDamage onDamage)
+    private record OfPartition<T>(ImageModel<T> model)
             implements Operation1<Stream<Image>, Stream<Processed<T>>> {
         @Override
         public Stream<Processed<T>> apply(Stream<Image> images) {
-            return runner.applyAll(images.iterator(), onDamage);
+            ImageRunner<T> runner = ImageRunner.of(model);
+            return runner.applyAll(images.iterator()).onClose(runner::close);
         }
     }
 
-    private record OfCell<T>(ImageRunner<T> runner, String column, OnDamage onDamage) implements Operation1<Object, Object> {
+    private record OfCell<T>(ImageModel<T> model, String column) implements Operation1<Object, Object> {
         @Override
         public Object apply(Object cell) throws IOException {
             Image image = cell instanceof byte[] bytes ? new Image("in a BLOB", bytes) : Image.read((String) cell);
-            if (onDamage == OnDamage.FAIL) {
-                return runner.apply(image);
+            if (model.onDamage == OnDamage.FAIL) {
+                return model.apply(image);
             }
-            Processed<T> result = image.process(runner::apply);
+            Processed<T> result = image.process(model::apply);
             Map<String, @Nullable Object> struct = new LinkedHashMap<>();
             struct.put(column, result.value());
             struct.put("error", result.isDamaged() ? result.damage() : null);
