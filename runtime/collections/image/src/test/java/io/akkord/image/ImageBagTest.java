@@ -173,7 +173,8 @@ class ImageBagTest {
                 .extracting(file -> Path.of(file).getFileName().toString())
                 .containsExactly("._a.JPG", "b.HEIC", "c.heic", "notes");
         assertThat(LeftOut.kinds(bag.leftOut()))
-                .isEqualTo("1 ._* (attributes that macOS keeps), 2 .heic, 1 without an extension");
+                .isEqualTo("1 ._* (attributes that macOS keeps), 2 .heic (HEIC and AVIF cannot be decoded; convert these files to JPEG),"
+ + " 1 without an extension");
         assertThat(session.compute(bag.rasters())).hasSize(4);
         assertThat(Images.files(folder + "/*.JPG").names()).hasSize(1);
     }

@@ -1,5 +1,8 @@
 package io.akkord.cluster.predict;
 
+import java.util.function.Function;
+import io.akkord.image.Image;
+import io.akkord.image.raster.Raster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -229,5 +232,37 @@ class PredictCommandTest {
         assertThat(predict(network, white, names, "--preprocessing=plain", "--csv"))
                 .endsWith(white + "/3.png,crane");
         assertThatThrownBy(() -> predict(model, white, "--softmax")).hasMessageContaining("are for ONNX files");
+    }
+
+    /** The network passes on its input, so its three channels serve as the scores of a mask and as an embedding. */
+    @Test
+    void aNetworkSegmentsRecognizesAndDrawsPhotographsAroundADamagedOne() throws IOException {
+        OnnxWriter out = new OnnxWriter(List.of(3, 2, 2));
+        out.add("Add", out.constant(0));
+        String map = out.last();
+        out.add("GlobalAveragePool");
+        out.add("Flatten");
+        String network = Files.write(elsewhere.resolve("means.onnx"), out.finish("means", 3))
+                .toString();
+        Path photos = allowed.resolve("colours");
+        Image.of("", new Raster(1, 1, 3, new byte[] {0, 9, -1})).write(photos + "/sky/blue.png");
+        Image.of("", new Raster(1, 1, 3, new byte[] {-1, 9, 0})).write(photos + "/red.jpg");
+        Files.writeString(photos.resolve("z.jpg"), "");
+        String[] common = {network, photos.toString(), "--preprocessing=plain", "--skip-damaged", "--csv"};
+        Function<String, List<String>> run = flags -> predict(
+                        Stream.concat(Stream.of(common), Stream.of(flags.split("\\|"))).toArray(String[]::new))
+                .stream()
+                .map(line -> line.replace(photos + "/", "").replaceAll("\\.\\d+|\"?the image.*", ""))
+                .toList();
+
+        assertThat(run.apply("--top=1|--classes=r,g,b"))
+                .containsExactly("file,rank,label,score,error", "red.jpg,1,r,0,", "sky/blue.png,1,b,0,", "z.jpg,,,,");
+        assertThat(run.apply("--segment|--layer=" + map + "|--draw=" + allowed + "/drawn|--masks=" + allowed + "/masks"))
+                .containsExactly("file,label,pixels,share,error", "red.jpg,0,1,1,", "sky/blue.png,2,1,1,", "z.jpg,,,,");
+        assertThat(allowed.resolve("drawn/sky/blue.png.jpg")).exists();
+        assertThat(Image.read(allowed + "/masks/sky/blue.png").raster().pixels()).containsExactly(2);
+        assertThat(run.apply("--gallery=" + photos + "/sky")).contains("red.jpg,1,blue.png,0,");
+        assertThatThrownBy(() -> run.apply("--detect=ssd")).hasMessageContaining("not an SSD detector");
+        assertThatThrownBy(() -> run.apply("--draw=" + photos + "/drawn")).hasMessageContaining("lies among the images");
     }
 }
