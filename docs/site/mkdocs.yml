@@ -76,6 +76,7 @@ nav:
       - tutorials/tables.md
       - tutorials/streams.md
       - tutorials/learning.md
+      - tutorials/faces.md
       - tutorials/cluster.md
   - Concepts:
       - concepts/graphs.md
@@ -133,6 +134,7 @@ nav:
           - guides/learning/models.md
           - guides/learning/evaluation.md
           - guides/learning/networks.md
+          - guides/learning/vision.md
       - Cluster operations:
           - guides/operations/cluster.md
           - guides/operations/security.md
