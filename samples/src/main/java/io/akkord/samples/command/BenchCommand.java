@@ -1,5 +1,6 @@
 package io.akkord.samples.command;
 
+import io.akkord.samples.bench.inference.InferenceBenchCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.FirstResultCommand;
@@ -71,6 +72,7 @@ final class BenchCommand implements Runnable {
                 .add("waiting", () -> new WaitingCommand(terminal))
                 .add("names", () -> new NamesCommand(terminal))
                 .add("images", () -> new ImageBenchCommand(terminal))
+                .add("inference", () -> new InferenceBenchCommand(terminal))
                 .add("cluster", () -> new ClusterBenchCommand(terminal))
                 .add("sharing", () -> new SharingCommand(terminal))
                 .add("stand-ins", () -> new StandInsCommand(terminal))

@@ -14,19 +14,15 @@ import io.akkord.image.Saved;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.samples.images.ImagePipeline;
 import io.akkord.samples.support.Load;
-import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** How many images a second the pipeline makes, from files to files. */
 @Command(
@@ -40,18 +36,11 @@ import picocli.CommandLine.Option;
 public final class ImageBenchCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
-    private static final int QUALITY = 90;
 
     private final Terminal terminal;
 
-    @Option(names = "--images", description = "Sets the number of images in each run. Default: ${DEFAULT-VALUE}.")
-    private int images = 1000;
-
-    @Option(
-            names = "--in",
-            paramLabel = "FOLDER",
-            description = "Uses all images in this directory instead of generated images.")
-    private @Nullable Path folder;
+    @Mixin
+    private PhotoOptions photos = new PhotoOptions(1000);
 
     @Mixin
     private BenchOptions options = new BenchOptions(0, Durability.RECORDED);
@@ -66,9 +55,9 @@ public final class ImageBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         options.check();
-        Options.requireAtLeast("--images", images, 1);
+        photos.check();
         RunDirectory directory = run.directory("images");
-        terminal.say("images  " + (folder == null ? images : "of " + folder) + " by "
+        terminal.say("images  " + photos.describe() + " by "
                 + Kernel.best().name() + ", " + options.describe() + "   files: " + directory.path());
         List<Double> seconds = new ArrayList<>();
         List<Double> cpu = new ArrayList<>();
@@ -76,7 +65,7 @@ public final class ImageBenchCommand implements Callable<Integer> {
         int count;
         try (Place place = options.place(directory.path())) {
             Session session = place.session();
-            ImageBag inputs = inputs(session, directory.path().resolve("inputs"));
+            ImageBag inputs = Images.files(photos.prepare(session, directory).toString());
             count = inputs.size();
             long started = System.nanoTime();
             int number = 0;
@@ -104,13 +93,6 @@ public final class ImageBenchCommand implements Callable<Integer> {
                 .put("cpuSeconds", Medians.of(cpu));
         run.print(terminal, options.addTo(outcome), directory);
         return ExitCode.OK;
-    }
-
-    private ImageBag inputs(Session session, Path made) {
-        if (folder == null) {
-            session.compute(ImagePipeline.photographs(images).save(made, "jpg", QUALITY));
-        }
-        return Images.files((folder == null ? made : folder).toString());
     }
 
     private double run(Session session, ImageBag inputs, RunDirectory directory, int number) throws Exception {

@@ -28,12 +28,21 @@ public final class PeerOptions {
                     + " ${DEFAULT-VALUE}.")
     private String python = "python3";
 
+    public boolean isWanted() {
+        return peers != null;
+    }
+
+    /** Returns the file to which the scripts of a run write their messages. */
+    public static Path log(RunDirectory run) {
+        return run.path().resolve("peers.log");
+    }
+
     /** Runs a script and returns its lines of JSON. Without {@code --peers}, nothing runs and the list is empty. */
     public List<JsonNode> lines(String script, List<String> arguments, Path data, RunDirectory run)
             throws IOException, InterruptedException {
         if (peers == null) {
             return List.of();
         }
-        return new PeerRun(peers, data, python, run.path().resolve("peers.log")).lines(script, arguments);
+        return new PeerRun(peers, data, python, log(run)).lines(script, arguments);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.samples.bench.compare;
 
+import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.api.AkkordException;
@@ -61,14 +62,39 @@ public final class PeerRun {
         builder.environment().put("PEERS_DATA", data.toString());
         // Otherwise its workers have two tasks each at a time, which costs it four fifths of its rate.
         builder.environment().putIfAbsent("DASK_DISTRIBUTED__SCHEDULER__WORKER_SATURATION", "inf");
-        Process process = builder.start();
+        Process process = start(builder);
         String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Answer(command, process.waitFor(), answer);
     }
 
+    private Process start(ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new AkkordException(
+                    python + " cannot be started. Install Python 3 with the packages that " + peers.resolve("README.md")
+                            + " lists, and select it with --python",
+                    e);
+        }
+    }
+
+    /** A script that fails usually gives its reason last, such as a package that is missing. */
+    private String lastMessage() {
+        try {
+            return new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                    .strip()
+                    .lines()
+                    .reduce((earlier, later) -> later)
+                    .map(line -> " (" + line + ")")
+                    .orElse("");
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
     private AkkordException failed(Answer answer, String more) {
         return new AkkordException(
-                "the peer's " + String.join(" ", answer.command()) + " ended with code " + answer.code() + more
+                "the peer's " + String.join(" ", answer.command()) + " ended with code " + answer.code() + more + lastMessage()
                         + ". What it said is in " + log + "; " + peers.resolve("README.md") + " says what to install");
     }
 
