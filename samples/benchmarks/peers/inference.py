@@ -1,12 +1,13 @@
 """Runs the job of `akkord bench inference` on Ray Data, and prints a line of JSON with the times and the labels.
 
-A run goes from the names of the files to the collected labels. It excludes `ray.init`, but includes the start of the actors, which
-Ray Data repeats for each execution of a dataset.
+A run goes from the names of the files to the collected labels. It excludes `ray.init`. Of two variants, the faster one counts.
+Ray's documentation recommends a pool of actors, but these start anew in each run, whereas tasks reuse the warm worker processes.
 """
 
 import argparse
 import json
 import os
+import statistics
 import sys
 import time
 from pathlib import Path
@@ -50,7 +51,7 @@ def prepare(encoded: bytes) -> Any:
 
 
 class Classifier:
-    """Prepares the images in the actor, because a separate stage would send their tensors through the object store."""
+    """Prepares the images where the network runs, because a separate stage would send their tensors through the object store."""
 
     def __init__(self, model: str) -> None:
         cv2.setNumThreads(1)
@@ -68,12 +69,22 @@ class Classifier:
         return int(self.session.run(None, {self.input.name: tensor})[0].argmax())
 
 
-def classify(files: list[str], model: str, cores: int) -> list[int]:
-    rows = (
-        ray.data.read_binary_files(files, include_paths=True)
-        .map_batches(Classifier, fn_constructor_args=(model,), compute=ray.data.ActorPoolStrategy(size=cores))
-        .take_all()
-    )
+def classify_in_task(batch: dict[str, Any], model: str) -> dict[str, Any]:
+    # Ray sends the globals of this script with each function, so only an imported module can keep the network between runs.
+    kept = vars(onnxruntime)
+    if "benchmark_classifier" not in kept:
+        kept["benchmark_classifier"] = Classifier(model)
+    classifier: Classifier = kept["benchmark_classifier"]
+    return classifier(batch)
+
+
+def classify(variant: str, files: list[str], model: str, cores: int) -> list[int]:
+    images = ray.data.read_binary_files(files, include_paths=True)
+    if variant == "actors":
+        results = images.map_batches(Classifier, fn_constructor_args=(model,), compute=ray.data.ActorPoolStrategy(size=cores))
+    else:
+        results = images.map_batches(classify_in_task, fn_args=(model,))
+    rows = results.take_all()
     labels = {row["path"]: int(row["label"]) for row in rows}
     return [labels[file] for file in files]
 
@@ -89,18 +100,18 @@ def start_ray(cores: int) -> None:
     ray.data.DataContext.get_current().enable_progress_bars = False
 
 
-def measure(files: list[str], model: str, cores: int, warm_seconds: int, runs: int) -> dict[str, Any]:
+def measure(variant: str, files: list[str], model: str, cores: int, warm_seconds: int, runs: int) -> dict[str, Any]:
     start = time.perf_counter()
-    labels = classify(files, model, cores)
+    labels = classify(variant, files, model, cores)
     while time.perf_counter() - start < warm_seconds:
-        classify(files, model, cores)
+        classify(variant, files, model, cores)
     seconds = []
     for run in range(runs):
         start = time.perf_counter()
-        labels = classify(files, model, cores)
+        labels = classify(variant, files, model, cores)
         seconds.append(time.perf_counter() - start)
-        print(f"Run {run + 1} of {runs} took {seconds[-1]:.2f} s.", file=sys.stderr, flush=True)
-    return {"system": "Ray Data", "runs": seconds, "labels": labels}
+        print(f"Run {run + 1} of {runs} with {variant} took {seconds[-1]:.2f} s.", file=sys.stderr, flush=True)
+    return {"system": f"Ray Data with {variant}", "runs": seconds, "labels": labels}
 
 
 def main() -> None:
@@ -114,7 +125,8 @@ def main() -> None:
     files = given.files.read_text(encoding="utf-8").splitlines()
     start_ray(given.cores)
     try:
-        print(json.dumps(measure(files, given.model, given.cores, given.warm_seconds, given.runs)), flush=True)
+        both = [measure(each, files, given.model, given.cores, given.warm_seconds, given.runs) for each in ("tasks", "actors")]
+        print(json.dumps(min(both, key=lambda measured: statistics.median(measured["runs"]))), flush=True)
     finally:
         ray.shutdown()
 
