@@ -30,7 +30,7 @@ try:
     import ray.data
     from ray._private.node import Node
 except ImportError as missing:
-    sys.exit(f"{missing}; install ray-data=2.54, py-opencv and onnxruntime from conda-forge")
+    sys.exit(f"{missing}; install ray-core=2.54, pandas, pyarrow, py-opencv and onnxruntime from conda-forge")
 
 SIDE = 224
 SHORTER_SIDE = 256
@@ -93,7 +93,7 @@ def start_ray(cores: int) -> None:
     # Even without the dashboard and the usage statistics, Ray's API server asks the metadata addresses of three clouds where it
     # runs. No setting prevents that, and Ray Data works without the server.
     if not hasattr(Node, "start_api_server"):
-        sys.exit(f"the API server of Ray {ray.__version__} cannot be turned off; install ray-data=2.54 from conda-forge")
+        sys.exit(f"the API server of Ray {ray.__version__} cannot be turned off; install ray-core=2.54 from conda-forge")
     setattr(Node, "start_api_server", lambda *arguments, **options: None)
     # Ray would also ask a metadata address about any device that looks like a TPU.
     ray.init(address="local", num_cpus=cores, num_gpus=0, resources={"TPU": 0}, include_dashboard=False, log_to_driver=False)

@@ -18,7 +18,7 @@ public final class JpegEnd {
             }
             // Thumbnails, which have ends of their own, lie in segments before the samples.
             if (JpegSegments.find(in, marker -> marker == JpegSegments.START_OF_SCAN) >= 0) {
-                for (int at = (int) in.getStreamPosition(); at + 1 < encoded.length; at++) {
+                for (int at = encoded.length - 2; at >= in.getStreamPosition(); at--) {
                     if ((encoded[at] & 0xff) == 0xff && (encoded[at + 1] & 0xff) == END) {
                         return;
                     }

@@ -1,5 +1,10 @@
 package io.akkord.learn.onnx.internal;
 
+import java.util.Arrays;
+import java.nio.ByteOrder;
+import java.lang.invoke.MethodHandles;
+import java.util.stream.Stream;
+import java.lang.invoke.VarHandle;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.data.Tensor;
 import io.akkord.learn.data.ImagePreprocessing;
@@ -12,6 +17,9 @@ import java.util.stream.IntStream;
 
 /** Turns rows of {@link Pixels}, or rasters, into what the input of a pretrained network takes. */
 public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type type, ImagePreprocessing preprocessing) {
+
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
+    private static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
 
     /** @param axes those that the file declares for one row, with -1 for an open one */
     public static ImageInput of(List<Integer> axes, Tensor.Type type, ImagePreprocessing wanted) {
@@ -133,29 +141,37 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type typ
     /** Returns a batch of the given length, in which the last image fills the remaining places. */
     public Tensor tensor(List<Raster> images, int length) {
         int width = pixels.channels() * area();
-        float[] all = new float[Math.multiplyExact(length, width)];
+        int size = Tensor.of(new float[1], 1).as(type).bytes().length;
+        byte[] all = new byte[Math.multiplyExact(length, Math.multiplyExact(width, size))];
         for (int i = 0; i < length; i++) {
             for (int colour = 0; colour < pixels.channels(); colour++) {
-                fill(images.get(Math.min(i, images.size() - 1)), colour, all, i * width);
+                fill(images.get(Math.min(i, images.size() - 1)), colour, all, i * width, size);
             }
         }
-        List<Integer> axes = shape();
-        return Tensor.of(all, length, axes.get(0), axes.get(1), axes.get(2));
+        return new Tensor(type, Stream.concat(Stream.of(length), shape().stream()).toList(), all, List.of());
     }
 
-    private void fill(Raster image, int colour, float[] all, int offset) {
+    /** Each level is converted once, and its bytes are then copied to the pixels that have it. */
+    private void fill(Raster image, int colour, byte[] all, int offset, int size) {
         Channel channel = channel(colour);
-        float[] values = new float[1 << image.bits()];
-        for (int level = 0; level < values.length; level++) {
-            values[level] = (float) channel.valueOf(level / (values.length - 1.0));
-        }
+        double[] values = new double[image.white() + 1];
+        Arrays.setAll(values, level -> channel.valueOf((double) level / image.white()));
+        byte[] levels = Tensor.of(values, values.length).as(type).bytes();
         byte[] high = image.pixels();
         byte[] low = image.lowBytes().orElse(null);
         int step = image.channels();
-        int stride = stride();
-        for (int from = colour % step, to = offset + channel.first; from < high.length; from += step, to += stride) {
-            int level = high[from] & 0xff;
-            all[to] = values[low == null ? level : level << Byte.SIZE | (low[from] & 0xff)];
+        int stride = stride() * size;
+        for (int from = colour % step, to = (offset + channel.first) * size;
+                from < high.length;
+                from += step, to += stride) {
+            int level = low == null ? high[from] & 0xff : (high[from] & 0xff) << Byte.SIZE | (low[from] & 0xff);
+            if (size == Integer.BYTES) {
+                INTS.set(all, to, (int) INTS.get(levels, level * Integer.BYTES));
+            } else if (size == Short.BYTES) {
+                SHORTS.set(all, to, (short) SHORTS.get(levels, level * Short.BYTES));
+            } else {
+                System.arraycopy(levels, level * size, all, to, size);
+            }
         }
     }
 
