@@ -17,8 +17,10 @@ import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.array.Chunked;
 import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Create;
+import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.bag.Output;
+import io.akkord.image.Image;
 import io.akkord.image.Images;
 import io.akkord.image.LargeImages;
 import io.akkord.image.raster.ImageStep;
@@ -33,6 +35,8 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.network.Layer;
 import io.akkord.learn.network.Network;
 import io.akkord.learn.network.Optimiser;
+import io.akkord.learn.vision.ImageModel;
+import io.akkord.learn.vision.Label;
 import io.akkord.stream.StreamHandle;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
@@ -51,6 +55,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -66,6 +71,7 @@ class CollectionsInWorkflowsTest {
         BAG(3),
         ARRAY(12),
         IMAGE(1),
+        IMAGE_MODEL(3),
         STREAM(21),
         LEARNING(100),
         NETWORK(100),
@@ -185,6 +191,7 @@ class CollectionsInWorkflowsTest {
                 "BAG",
                 "ARRAY",
                 "IMAGE",
+                "IMAGE_MODEL",
                 "STREAM",
                 "REWOUND_STREAM",
                 "LEARNING",
@@ -249,6 +256,16 @@ class CollectionsInWorkflowsTest {
                 yield session.compute(
                                 Images.files(out).with(new ImageStep.Grey()).save(Path.of(disk.at("grey")), "png"))
                         .size();
+            }
+            case IMAGE_MODEL -> {
+                ImageModel<List<Label>> model = Colours.load(
+                        session.compute(Task.call(Colours::saveIn, out).effect()));
+                Images images = Images.in(session);
+                Bag<Image> named = images.read(out + "/photos")
+                        .map(photo -> photo.withName(model.apply(photo).get(0).name()));
+                yield images.write(named, out + "/named", "png").stream()
+                        .filter(saved -> saved.file().matches(".*/(red|green|blue)\\.png"))
+                        .count();
             }
             case STREAM -> Streams.in(session)
                     .text(Folder.of(in))
