@@ -11,10 +11,18 @@ import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.DType;
 import io.akkord.array.Randoms;
+import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.bag.Output;
+import io.akkord.image.Image;
 import io.akkord.image.Images;
+import io.akkord.image.Saved;
 import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.vision.Decoder;
+import io.akkord.learn.vision.ImageModel;
 import io.akkord.samples.clicks.Click;
 import io.akkord.samples.clicks.Clicks;
 import io.akkord.samples.images.ImagePipeline;
@@ -86,6 +94,42 @@ final class CollectionPrograms {
             assertThat(ImagePipeline.digest(saved)).isEqualTo(ImagePipeline.digest(expected));
         }
         assertThat(run.gate().file("out").toFile().list()).hasSize(IMAGES);
+    }
+
+    /** The network averages each channel. Workers read it from its file, also after they were killed. */
+    static void imageModel(Run run) throws IOException {
+        Gate gate = run.gate();
+        Path in = Files.createDirectories(gate.file("in"));
+        Path network = gate.file("means.onnx");
+        if (!run.isRestart()) {
+            OnnxWriter writer = new OnnxWriter(List.of(3, 2, 2));
+            writer.add("GlobalAveragePool");
+            writer.add("Flatten");
+            Files.write(network, writer.finish("means", 3));
+            for (int i = 0; i < IMAGES; i++) {
+                Raster red = new Raster(1, 1, 3, new byte[] {(byte) i, 0, 0});
+                Files.write(in.resolve(i + ".bmp"), Image.of("red", red).bytes());
+            }
+        }
+        ImageModel<float[]> model = ImageModel.of(
+                OnnxNetwork.load(network.toString()),
+                ImagePreprocessing.stretched(2, 2).withRange(0, 255),
+                Decoder.embedding());
+        Images images = Images.in(run.session());
+        Bag<Image> renamed = images.read(in.toString()).map(photo -> {
+            int red = Math.round(model.apply(photo)[0]);
+            return gate.holdIf(red == IMAGES / 2, photo.withName("red-" + red));
+        });
+
+        List<Saved> saved =
+                images.named(run.name()).write(renamed, gate.file("out").toString(), "png");
+
+        assertThat(saved).hasSize(IMAGES);
+        assertThat(gate.file("out").toFile().list()).hasSize(IMAGES);
+        for (int i = 0; i < IMAGES; i++) {
+            Image written = Image.read(gate.file("out/red-" + i + ".png").toString());
+            assertThat(written.raster().sample(0, 0, 0)).isEqualTo(i);
+        }
     }
 
     static Raster photograph(Gate gate, int number) throws IOException {

@@ -12,6 +12,7 @@ enum Feature {
     SCHEDULE(WaitingPrograms::schedule),
     ARRAY(CollectionPrograms::matrixProduct),
     IMAGES(CollectionPrograms::images),
+    IMAGE_MODEL(CollectionPrograms::imageModel),
     BAG(CollectionPrograms::groupedBag),
     TABLE(CollectionPrograms::joinedTables),
     DELTA_TABLE(LakePrograms::changingTable),

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecoveryTest {
 
-    /** More than the 24 tasks that all gates hold together. */
+    /** More than the 25 tasks that all gates hold together. */
     private static final int SLOTS = 32;
 
     @TempDir
