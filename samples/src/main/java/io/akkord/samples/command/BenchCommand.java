@@ -1,6 +1,5 @@
 package io.akkord.samples.command;
 
-import io.akkord.samples.bench.inference.InferenceBenchCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.FirstResultCommand;
@@ -24,6 +23,7 @@ import io.akkord.samples.bench.cluster.StandInsCommand;
 import io.akkord.samples.bench.compare.CompareCommand;
 import io.akkord.samples.bench.exchange.ExchangeBenchCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
+import io.akkord.samples.bench.inference.InferenceBenchCommand;
 import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
 import io.akkord.samples.bench.sharing.SharingCommand;

@@ -25,10 +25,10 @@ final class Colours {
         for (int channel = 0; channel < NAMES.size(); channel++) {
             Raster pixel = Raster.black(1, 1, 3);
             pixel.pixels()[channel] = (byte) 255;
-            Files.write(photos.resolve(channel + ".bmp"), Image.of("photo", pixel).bytes());
+            Files.write(
+                    photos.resolve(channel + ".bmp"), Image.of("photo", pixel).bytes());
         }
-        return Files.write(Path.of(folder, "colours.onnx"), network("colours"))
-                .toString();
+        return Files.write(Path.of(folder, "colours.onnx"), network("colours")).toString();
     }
 
     static byte[] network(String output) {

@@ -1,22 +1,23 @@
 package io.akkord.image;
 
-import java.util.Locale;
-import java.io.IOException;
-import java.util.Arrays;
-import io.akkord.image.raster.Box;
 import io.akkord.image.internal.EncodedImage;
-import java.util.function.Function;
+import io.akkord.image.internal.Overlay;
+import io.akkord.image.kernel.Kernel;
+import io.akkord.image.kernel.Picture;
+import io.akkord.image.raster.Box;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
-import io.akkord.image.kernel.Kernel;
-import java.util.List;
 import io.akkord.image.raster.Mask;
-import java.util.Objects;
-import io.akkord.image.internal.Overlay;
-import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+
 /**
  * Holds one image as a value that bags, tables and streams can contain. An image consists of a name and the bytes of an
  * image file, so it takes little memory, and it is decoded only by the methods that need its pixels. These methods throw

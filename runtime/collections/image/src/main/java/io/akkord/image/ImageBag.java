@@ -1,11 +1,11 @@
 package io.akkord.image;
 
-import io.akkord.bag.Bag;
-import io.akkord.bag.Bags;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
 import io.akkord.api.Task;
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
 import io.akkord.image.feature.Feature;
 import io.akkord.image.feature.KeyPoints;
 import io.akkord.image.raster.ImageStep;

@@ -1,23 +1,23 @@
 package io.akkord.image;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.util.HashMap;
-import io.akkord.image.raster.ImageException;
-import java.util.List;
-import io.akkord.storage.store.LocalAccess;
 import io.akkord.api.internal.os.LocalPath;
-import java.util.Locale;
-import io.akkord.storage.store.Location;
-import java.util.Map;
-import java.util.function.Predicate;
+import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Location;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the images that a path, URL or glob names. An instance serves one search. */
@@ -68,7 +68,9 @@ final class ImagePaths {
     private <T> Found<T> find(Function<String, T> form) {
         try {
             List<String> images = Storage.isUrl(text) ? ofUrl() : ofPath();
-            return new Found<>(images.stream().map(form).toList(), leftOut.stream().sorted().toList());
+            return new Found<>(
+                    images.stream().map(form).toList(),
+                    leftOut.stream().sorted().toList());
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
@@ -102,7 +104,8 @@ final class ImagePaths {
     }
 
     private List<String> ofUrl() throws IOException {
-        if (text.startsWith("http") || (!text.contains("*") && storage.find(text).isPresent())) {
+        if (text.startsWith("http")
+                || (!text.contains("*") && storage.find(text).isPresent())) {
             return remembered(List.of(storage.stat(text)));
         }
         if (!isGlob(text)) {
@@ -158,9 +161,11 @@ final class ImagePaths {
     private List<String> walk(Path folder, int depth) throws IOException {
         boolean follows = scope != Scope.DIRECTORY || depth == 1;
         List<String> files = new ArrayList<>();
-        try (Stream<Path> paths = follows ? Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS) : Files.walk(folder, depth)) {
+        try (Stream<Path> paths =
+                follows ? Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS) : Files.walk(folder, depth)) {
             paths.skip(1).forEach(path -> {
-                String name = LocalPath.withSlashes(path.toAbsolutePath().normalize().toString());
+                String name =
+                        LocalPath.withSlashes(path.toAbsolutePath().normalize().toString());
                 if (Files.isRegularFile(path)) {
                     files.add(name);
                 } else if (!Files.isDirectory(path) || depth == 1) {
@@ -177,8 +182,7 @@ final class ImagePaths {
 
     /** A glob that ends in a name or an extension says itself which files are images. */
     private List<String> matching(String folder, String glob, List<String> files) {
-        Predicate<String> matches =
-                variants(glob).stream().map(LocalPath::glob).reduce(file -> false, Predicate::or);
+        Predicate<String> matches = variants(glob).stream().map(LocalPath::glob).reduce(file -> false, Predicate::or);
         leftOut.removeIf(matches.negate());
         return select(
                 files.stream().filter(matches).toList(),

@@ -1,26 +1,26 @@
 package io.akkord.image;
 
-import java.util.concurrent.FutureTask;
-import java.io.IOException;
-import java.util.ArrayDeque;
-import io.akkord.api.internal.DaemonThreads;
-import java.util.Deque;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import io.akkord.image.raster.ImageStep;
-import java.util.Iterator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.akkord.api.Operation1;
+import io.akkord.api.internal.DaemonThreads;
+import io.akkord.bag.flow.Feed;
+import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import java.util.stream.StreamSupport;
-import io.akkord.bag.flow.Feed;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The operations that turn the files or rasters of a partition into images. */
 final class ImageReading {

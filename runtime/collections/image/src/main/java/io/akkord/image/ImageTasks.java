@@ -80,7 +80,8 @@ public final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            Decoding decoding = new Decoding(work.mostPixels(), work.keepsDepth().orElse(false), 1);
+            Decoding decoding =
+                    new Decoding(work.mostPixels(), work.keepsDepth().orElse(false), 1);
             read = Kernel.best().decode(file, bytes(file), decoding);
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException

@@ -1,15 +1,16 @@
 package io.akkord.image;
 
+import io.akkord.api.Operation1;
+import io.akkord.image.raster.ImageException;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
-import io.akkord.image.raster.ImageException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.akkord.api.Operation1;
-import io.akkord.storage.Storage;
-import io.akkord.storage.StoredFile;
+
 /** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
 record ImageWriting(String folder, String ending, int quality, boolean overwrites)
         implements Operation1<Image, Processed<Saved>> {
@@ -49,6 +50,8 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
                         + saved.file() + "; " + NAME_ADVICE);
             }
         }
-        return written.stream().map(each -> Objects.requireNonNull(each.value())).toList();
+        return written.stream()
+                .map(each -> Objects.requireNonNull(each.value()))
+                .toList();
     }
 }

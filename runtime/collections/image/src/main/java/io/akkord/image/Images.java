@@ -1,22 +1,22 @@
 package io.akkord.image;
 
-import java.util.stream.Collectors;
-import io.akkord.bag.Bag;
-import io.akkord.bag.Bags;
-import java.util.function.Consumer;
-import io.akkord.image.kernel.Decoding;
-import io.akkord.image.raster.ImageException;
 import io.akkord.api.Session;
-import io.akkord.storage.StoredFile;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
+import io.akkord.image.kernel.Decoding;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
+import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
+import io.akkord.storage.StoredFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Reads and writes collections of images. With {@link #in}, an {@link Image} is an ordinary value of a bag. The static
@@ -91,7 +91,9 @@ public final class Images {
         for (int end = 0; end < files.size(); ) {
             int first = end;
             long bytes = files.get(end++).size();
-            while (end < files.size() && end - first < most && bytes + files.get(end).size() <= PARTITION_BYTES) {
+            while (end < files.size()
+                    && end - first < most
+                    && bytes + files.get(end).size() <= PARTITION_BYTES) {
                 bytes += files.get(end++).size();
             }
             partitions.add(Task.literal(List.copyOf(files.subList(first, end))));
@@ -120,7 +122,9 @@ public final class Images {
     private List<StoredFile> list(List<String> places, ImagePaths.Scope scope) {
         List<ImagePaths.Found<StoredFile>> found = Recorded.value(
                 "the images below " + places.stream().map(FileNames::bare).collect(Collectors.joining(", ")),
-                () -> places.stream().map(place -> ImagePaths.files(place, scope)).toList());
+                () -> places.stream()
+                        .map(place -> ImagePaths.files(place, scope))
+                        .toList());
         for (int i = 0; i < places.size(); i++) {
             LeftOut.say(places.get(i), found.get(i).leftOut());
             found.get(i).leftOut().forEach(leftOut);
@@ -152,7 +156,8 @@ public final class Images {
         OutputFiles.requireFormat(ending, quality);
         Bag<Processed<Saved>> written =
                 images.map(new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites));
-        return ImageWriting.distinctFiles(graph.map(written::named).orElse(written).toList());
+        return ImageWriting.distinctFiles(
+                graph.map(written::named).orElse(written).toList());
     }
 
     /**

@@ -58,7 +58,9 @@ public final class LargeImages {
     public static Chunked open(String url, int side) {
         UprightFile source = header(url, true);
         return Create.fromRegions(
-                chunks(source, side), DType.INT, source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
+                chunks(source, side),
+                DType.INT,
+                source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
     }
 
     /**

@@ -1,16 +1,16 @@
 package io.akkord.image;
 
-import io.akkord.execution.allow.AllowList;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.execution.value.ValueCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.image.feature.Feature;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
@@ -173,8 +173,9 @@ class ImageBagTest {
                 .extracting(file -> Path.of(file).getFileName().toString())
                 .containsExactly("._a.JPG", "b.HEIC", "c.heic", "notes");
         assertThat(LeftOut.kinds(bag.leftOut()))
-                .isEqualTo("1 ._* (attributes that macOS keeps), 2 .heic (HEIC and AVIF cannot be decoded; convert these files to JPEG),"
- + " 1 without an extension");
+                .isEqualTo(
+                        "1 ._* (attributes that macOS keeps), 2 .heic (HEIC and AVIF cannot be decoded; convert these files to JPEG),"
+                                + " 1 without an extension");
         assertThat(session.compute(bag.rasters())).hasSize(4);
         assertThat(Images.files(folder + "/*.JPG").names()).hasSize(1);
     }

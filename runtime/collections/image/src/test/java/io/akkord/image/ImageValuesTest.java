@@ -1,27 +1,28 @@
 package io.akkord.image;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.akkord.bag.Bag;
-import io.akkord.bag.Bags;
-import io.akkord.image.raster.Box;
-import io.akkord.image.internal.EncodedImage;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.akkord.image.raster.ImageStep;
-import io.akkord.execution.inline.InlineSession;
-import java.util.List;
-import io.akkord.image.raster.Mask;
-import java.util.Random;
-import io.akkord.image.raster.Raster;
-import io.akkord.api.Session;
-import io.akkord.storage.Storage;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Session;
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.image.internal.EncodedImage;
+import io.akkord.image.raster.Box;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Mask;
+import io.akkord.image.raster.Raster;
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ImageValuesTest {
 
@@ -88,7 +89,9 @@ class ImageValuesTest {
         Files.createDirectories(Path.of(root()));
         Files.writeString(Path.of(root(), "IMG_1.HEIC"), "\0\0\0\30ftypheic\0\0\0\0mif1heic");
 
-        assertThat(images.read(root()).map(image -> image.process(Image::width).damage()).toList())
+        assertThat(images.read(root())
+                        .map(image -> image.process(Image::width).damage())
+                        .toList())
                 .singleElement()
                 .asString()
                 .contains("IMG_1.HEIC", "it is HEIC", "convert it to JPEG");
@@ -114,11 +117,13 @@ class ImageValuesTest {
         List<Saved> saved = images.write(
                 Bags.in(session).of(List.of(photo)).flatMap(each -> each.crops(boxes)), folder.toString(), "png");
 
-        assertThat(saved).extracting(file -> Path.of(file.file()).getFileName().toString())
+        assertThat(saved)
+                .extracting(file -> Path.of(file.file()).getFileName().toString())
                 .containsExactly("photo-2-1-5-3.png", "photo-15-0-5-5.png");
         assertThat(images.read(saved.get(1).file()).toList().get(0).raster())
                 .isEqualTo(photo.raster(new ImageStep.Crop(15, 0, 5, 5)));
-        assertThatThrownBy(() -> photo.crops(List.of(new Box("c", 1, 20, 0, 3, 3)))).hasMessageContaining("is outside");
+        assertThatThrownBy(() -> photo.crops(List.of(new Box("c", 1, 20, 0, 3, 3))))
+                .hasMessageContaining("is outside");
     }
 
     @Test
@@ -131,25 +136,30 @@ class ImageValuesTest {
 
         assertThat(images.write(relative, out, "png")).isEqualTo(images.write(relative, out, "png"));
         assertThat(Path.of(out, "b", "1.png")).exists();
-        assertThatThrownBy(() -> images.write(photos, out + "2", "png")).hasMessageContaining("exists with other content");
+        assertThatThrownBy(() -> images.write(photos, out + "2", "png"))
+                .hasMessageContaining("exists with other content");
         assertThatThrownBy(() -> images.overwriting().write(photos, out + "3", "png"))
                 .hasMessageContaining("were both written to");
         assertThatThrownBy(() -> images.overwriting().write(images.read(root + "/a"), root + "/a", "png"))
                 .hasMessageContaining("would be overwritten while it is read");
         assertThat(images.write(relative.map(image -> image.withName("../" + image.width())), out, "png"))
-                .allSatisfy(saved -> assertThat(Path.of(saved.file()).getParent()).isEqualTo(Path.of(out)));
+                .allSatisfy(
+                        saved -> assertThat(Path.of(saved.file()).getParent()).isEqualTo(Path.of(out)));
     }
 
     @Test
     void aLargeJpegIsDecodedOnlyAtTheScaleThatItsFirstStepNeeds() throws IOException {
         Raster large = Raster.black(2400, 1800, 1);
         Arrays.fill(large.pixels(), large.pixels().length / 2, large.pixels().length, (byte) 200);
-        Image photo = Image.read(Image.of("", large).write(folder + "/large.jpg").file());
+        Image photo =
+                Image.read(Image.of("", large).write(folder + "/large.jpg").file());
         EncodedImage encoded = new EncodedImage("", photo.bytes());
 
-        assertThat(List.of(encoded.reductionFor(100, 100), encoded.reductionFor(300, 225), encoded.reductionFor(900, 9)))
+        assertThat(List.of(
+                        encoded.reductionFor(100, 100), encoded.reductionFor(300, 225), encoded.reductionFor(900, 9)))
                 .containsExactly(8, 4, 1);
-        assertThat(photo.raster(new ImageStep.Resize(1, 2, ImageStep.Filter.AREA)).pixels())
+        assertThat(photo.raster(new ImageStep.Resize(1, 2, ImageStep.Filter.AREA))
+                        .pixels())
                 .containsExactly(0, 200);
         assertThat(photo.width()).isEqualTo(2400);
     }
@@ -157,15 +167,25 @@ class ImageValuesTest {
     @Test
     void boxesMasksAndCaptionsChangeOnlyTheirOwnPixels() {
         Image black = Image.of("black", Raster.black(100, 100, 1));
-        Raster boxed = black.withBoxes(List.of(new Box("cat", 1, 20, 40, 200, 30))).raster();
+        Raster boxed =
+                black.withBoxes(List.of(new Box("cat", 1, 20, 40, 200, 30))).raster();
         Mask lower = new Mask(100, 100, List.of("sky", "sea"), new int[] {0, 5000, 1, 5000});
         Raster tinted = black.withMask(lower).raster();
         Raster captioned = black.withCaption("Müller").raster();
 
-        assertThat(List.of(boxed.sample(20, 55, 1), boxed.sample(99, 69, 1), tinted.sample(0, 50, 1), captioned.sample(0, 0, 1)))
+        assertThat(List.of(
+                        boxed.sample(20, 55, 1),
+                        boxed.sample(99, 69, 1),
+                        tinted.sample(0, 50, 1),
+                        captioned.sample(0, 0, 1)))
                 .doesNotContain(0);
-        assertThat(List.of(boxed.sample(21, 55, 1), boxed.sample(19, 55, 1), tinted.sample(99, 49, 1), captioned.sample(0, 30, 1)))
+        assertThat(List.of(
+                        boxed.sample(21, 55, 1),
+                        boxed.sample(19, 55, 1),
+                        tinted.sample(99, 49, 1),
+                        captioned.sample(0, 30, 1)))
                 .containsOnly(0);
-        assertThatThrownBy(() -> Image.of("small", noise(9, 9, 3)).withMask(lower)).hasMessageContaining("the mask has 100x100");
+        assertThatThrownBy(() -> Image.of("small", noise(9, 9, 3)).withMask(lower))
+                .hasMessageContaining("the mask has 100x100");
     }
 }

@@ -241,7 +241,8 @@ class LargeImagesTest {
         Logger log = Logger.getLogger(LargeImages.class.getName());
         log.setFilter(entry -> !warnings.add(entry.getMessage()));
         try {
-            assertThat(compute(LargeImages.open(wide, 40)).ints()).isEqualTo(block(raster).ints());
+            assertThat(compute(LargeImages.open(wide, 40)).ints())
+                    .isEqualTo(block(raster).ints());
             assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
             assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
         } finally {

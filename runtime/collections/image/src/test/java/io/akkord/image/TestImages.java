@@ -1,12 +1,12 @@
 package io.akkord.image;
 
-import java.util.stream.IntStream;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** Images with edges, slopes, curves and noise, the same for the same seed. */
 public final class TestImages {

@@ -1,7 +1,5 @@
 package io.akkord.learn;
 
-import io.akkord.learn.convert.ImageFiles;
-import io.akkord.storage.StoredFile;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -12,6 +10,7 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.bag.Bag;
+import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.convert.Slices;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -23,6 +22,7 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SplitKey;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
+import io.akkord.storage.StoredFile;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.akkord.learn;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ThresholdModel;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,7 +46,8 @@ final class Extras {
                 saved.texts(),
                 read(description, TIMES, Times.class).map(Times::types),
                 isOfImages(saved.shape(), saved.names())
-                        ? Optional.of(read(description, IMAGE_BITS, Integer.class).orElse(Byte.SIZE))
+                        ? Optional.of(read(description, IMAGE_BITS, Integer.class)
+                                        .orElse(Byte.SIZE))
                                 .filter(bits -> bits != Short.SIZE)
                         : Optional.empty());
     }

@@ -1,7 +1,7 @@
 package io.akkord.learn;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;

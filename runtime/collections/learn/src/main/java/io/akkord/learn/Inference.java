@@ -1,15 +1,9 @@
 package io.akkord.learn;
 
-import java.util.ArrayList;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.image.Image;
-import io.akkord.learn.convert.ImagePredictions;
-import io.akkord.learn.internal.image.ImageTable;
-import io.akkord.image.Images;
-import io.akkord.image.OnDamage;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -17,9 +11,13 @@ import io.akkord.array.Create;
 import io.akkord.array.DType;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
+import io.akkord.image.Image;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
 import io.akkord.learn.convert.Blocks;
 import io.akkord.learn.convert.FeatureColumns;
 import io.akkord.learn.convert.ImageFiles;
+import io.akkord.learn.convert.ImagePredictions;
 import io.akkord.learn.convert.PredictionColumns;
 import io.akkord.learn.convert.Signature;
 import io.akkord.learn.convert.Slices;
@@ -28,6 +26,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.internal.image.ImageTable;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predicted;
 import io.akkord.learn.model.Predictions;
@@ -41,6 +40,7 @@ import io.akkord.table.schema.Column;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.value.GivenRows;
 import io.akkord.table.value.TypeInference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -237,8 +237,10 @@ public final class Inference {
         List<StoredFile> images = ImageFiles.list(session, url);
         ImagePredictions rows = imageRows();
         List<Task<Partition>> partitions = new ArrayList<>();
-        for (List<StoredFile> batch : ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES)) {
-            Task<Partition> task = Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch));
+        for (List<StoredFile> batch :
+                ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES)) {
+            Task<Partition> task =
+                    Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch));
             partitions.add(
                     onDamage == OnDamage.FAIL
                             ? task.before(ClusterFeature.IMAGE_VALUES, () -> withEightBits(rows.predicted(), batch))
@@ -276,7 +278,8 @@ public final class Inference {
         return Task.combine(
                 PredictionColumns::beside,
                 Task.literal(columns),
-                Task.<Partition>literal(GivenRows.of(names, columns.before(), Long.MAX_VALUE).get(0)),
+                Task.<Partition>literal(
+                        GivenRows.of(names, columns.before(), Long.MAX_VALUE).get(0)),
                 Task.combine(ImageFiles::predict, model, Task.literal(batch)));
     }
 

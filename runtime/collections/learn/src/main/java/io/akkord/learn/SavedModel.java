@@ -1,6 +1,5 @@
 package io.akkord.learn;
 
-import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.learn.convert.ModelParts;
@@ -11,6 +10,7 @@ import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.fitting.Exportable;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import io.akkord.learn.prepare.PreparedModel;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -110,7 +110,8 @@ public class WholeFileStreamsTest extends StreamFixture {
         write("a", 10, 1);
         write("b", 100, 1);
         Kept sink = Kept.fresh();
-        StreamHandle stream = arrivals().map(click -> click.time().getEpochSecond()).start("times", sink);
+        StreamHandle stream =
+                arrivals().map(click -> click.time().getEpochSecond()).start("times", sink);
         pass(10);
         write("a", 200, 2);
         pass(10);

@@ -57,8 +57,8 @@ public final class ImageBenchCommand implements Callable<Integer> {
         options.check();
         photos.check();
         RunDirectory directory = run.directory("images");
-        terminal.say("images  " + photos.describe() + " by "
-                + Kernel.best().name() + ", " + options.describe() + "   files: " + directory.path());
+        terminal.say("images  " + photos.describe() + " by " + Kernel.best().name() + ", " + options.describe()
+                + "   files: " + directory.path());
         List<Double> seconds = new ArrayList<>();
         List<Double> cpu = new ArrayList<>();
         double cold;

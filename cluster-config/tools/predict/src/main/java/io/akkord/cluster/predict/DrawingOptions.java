@@ -1,16 +1,16 @@
 package io.akkord.cluster.predict;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import io.akkord.learn.vision.internal.ImageJob;
-import io.akkord.learn.vision.ImageModel;
-import io.akkord.learn.data.LearnException;
-import org.jspecify.annotations.Nullable;
-import io.akkord.learn.vision.internal.Report;
 import io.akkord.api.Session;
-import io.akkord.storage.Storage;
 import io.akkord.cluster.console.ConsoleServer;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.vision.ImageModel;
+import io.akkord.learn.vision.internal.ImageJob;
+import io.akkord.learn.vision.internal.Report;
+import io.akkord.storage.Storage;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags that make the results for images visible. */
@@ -31,7 +31,8 @@ final class DrawingOptions {
 
     @Option(
             names = "--console",
-            description = "Serves the console while the job runs. It shows the newest images of a local --draw directory.")
+            description =
+                    "Serves the console while the job runs. It shows the newest images of a local --draw directory.")
     private boolean console;
 
     boolean draws() {
@@ -64,7 +65,8 @@ final class DrawingOptions {
     }
 
     /** Returns the console, or null if it is not wanted. */
-    @Nullable ConsoleServer console(Session session, Consumer<String> remarks) throws IOException {
+    @Nullable
+    ConsoleServer console(Session session, Consumer<String> remarks) throws IOException {
         if (!console) {
             return null;
         }

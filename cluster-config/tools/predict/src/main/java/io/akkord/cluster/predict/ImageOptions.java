@@ -1,21 +1,20 @@
 package io.akkord.cluster.predict;
 
-import io.akkord.learn.onnx.internal.DeclaredPixels;
-import io.akkord.table.internal.scan.Filter;
 import io.akkord.image.raster.ImageStep;
-import java.util.Objects;
-import io.akkord.learn.onnx.format.OnnxFile;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.DeclaredPixels;
 import io.akkord.learn.onnx.internal.ImageInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -72,7 +71,8 @@ final class ImageOptions {
             split = ",",
             paramLabel = "BLACK,WHITE",
             hideParamSyntax = true,
-            description = "Scales the pixel values to this range, such as 0,255 or -1,1, before --mean and --std apply.")
+            description =
+                    "Scales the pixel values to this range, such as 0,255 or -1,1, before --mean and --std apply.")
     private List<Double> range = new ArrayList<>();
 
     @Option(
@@ -125,7 +125,8 @@ final class ImageOptions {
                                 + ", which are not images; give it a table or an array, without the flags for images"));
         int width = width(own.width());
         int height = height(own.height());
-        boolean declaresRange = !DeclaredPixels.of(new OnnxFile(model.bytes())).range().isEmpty();
+        boolean declaresRange =
+                !DeclaredPixels.of(new OnnxFile(model.bytes())).range().isEmpty();
         ImagePreprocessing usual = model.images()
                 .orElseGet(() -> suggestsImageNet && own.channels() == 3 && !declaresRange
                         ? ImagePreprocessing.imageNet(width, height)
@@ -175,7 +176,9 @@ final class ImageOptions {
                 .map(scale -> (scale.black() + " to " + scale.white()).replaceAll("\\.0\\b", ""))
                 .orElse("0 to 1");
         String description = "images are " + geometry + " to " + images.width() + " x " + images.height()
-                + images.channelOrder().map(colours -> " in " + colours + " order").orElse("")
+                + images.channelOrder()
+                        .map(colours -> " in " + colours + " order")
+                        .orElse("")
                 + ", and pixel values from " + values + " are normalized with mean " + images.means() + " and std "
                 + images.deviations();
         return isGiven()

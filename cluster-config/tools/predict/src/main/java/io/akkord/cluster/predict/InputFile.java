@@ -1,12 +1,12 @@
 package io.akkord.cluster.predict;
 
-import io.akkord.storage.store.Location;
 import io.akkord.array.NumpyFiles;
 import io.akkord.image.Images;
 import io.akkord.learn.Inference;
 import io.akkord.learn.data.Layout;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.Location;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;
@@ -34,7 +34,8 @@ record InputFile(String text) {
 
     boolean isOfImages(Layout wanted) throws IOException {
         boolean takesImages = wanted.shape().size() == 3 && wanted.names().isEmpty();
-        return Images.isImage(text) || (takesImages && (text.matches("(?is).*(\\*|\\}|\\.hei[cf]|\\.avif)") || isFolder()));
+        return Images.isImage(text)
+                || (takesImages && (text.matches("(?is).*(\\*|\\}|\\.hei[cf]|\\.avif)") || isFolder()));
     }
 
     /** Returns the absolute directory that contains all images. */

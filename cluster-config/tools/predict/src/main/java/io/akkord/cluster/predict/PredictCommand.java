@@ -1,17 +1,17 @@
 package io.akkord.cluster.predict;
 
-import io.akkord.bag.Bag;
-import io.akkord.cluster.console.ConsoleServer;
-import io.akkord.image.Image;
-import io.akkord.image.Images;
-import io.akkord.image.OnDamage;
-import io.akkord.api.SettingsException;
 import io.akkord.api.Session;
+import io.akkord.api.SettingsException;
+import io.akkord.bag.Bag;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.console.ConsoleServer;
 import io.akkord.cluster.sql.CommandSession;
 import io.akkord.cluster.sql.ResultOptions;
 import io.akkord.cluster.sql.ResultWriter;
+import io.akkord.image.Image;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
 import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
 import io.akkord.learn.data.LearnException;
@@ -166,7 +166,8 @@ final class PredictCommand implements Callable<Integer> {
         try (ConsoleServer console = drawing.console(session, context.terminal()::say);
                 Progress computed = Progress.computing(session, table, context.terminal())) {
             give(keptColumns(computed.rows()), writer);
-            long damaged = skipsDamaged ? computed.rows().where("error IS NOT NULL").count() : 0;
+            long damaged =
+                    skipsDamaged ? computed.rows().where("error IS NOT NULL").count() : 0;
             if (damaged > 0) {
                 context.terminal().say("damaged images: " + damaged + "; the column error gives the reasons");
             }

@@ -2,23 +2,23 @@ package io.akkord.cluster.predict;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
-import io.akkord.learn.vision.internal.ImageJob;
-import io.akkord.learn.internal.image.ImageTable;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Objects;
 import io.akkord.api.Session;
-import io.akkord.table.Table;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.Tables;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import java.util.concurrent.TimeUnit;
 import io.akkord.cluster.cli.output.ProgressBar;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.learn.internal.image.ImageTable;
+import io.akkord.learn.vision.internal.ImageJob;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.query.Query;
+import io.akkord.table.schema.TableException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Computes all rows of a table while it shows the progress, and keeps them in a graph until it is closed. */
 final class Progress implements AutoCloseable {
@@ -44,7 +44,9 @@ final class Progress implements AutoCloseable {
             graph.await();
         } catch (TaskFailedException failed) {
             throw new TableException(
-                    String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage()), failed);
+                    String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed)
+                            .getMessage()),
+                    failed);
         } catch (AkkordException stopped) {
             cancel(graph);
             throw stopped;

@@ -1,14 +1,15 @@
 package io.akkord.cluster.predict;
 
-import io.akkord.learn.onnx.internal.ImageInput;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
-import java.util.List;
-import io.akkord.learn.onnx.internal.NetworkFiles;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.learn.onnx.internal.OnnxSession;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.internal.ImageInput;
+import io.akkord.learn.onnx.internal.NetworkFiles;
+import io.akkord.learn.onnx.internal.OnnxSession;
+import java.util.List;
+
 /** Guesses how a network was trained, from its file and the family of detectors that the user has named. */
 final class UsualPreprocessing {
 
@@ -36,7 +37,9 @@ final class UsualPreprocessing {
         int height = flags.height(size.height());
         ImagePreprocessing plain = ImagePreprocessing.stretched(width, height);
         return switch (family) {
-            case "" -> mayClassify && looksLikeTorchvision(bytes, network, size) ? ImagePreprocessing.imageNet(width, height) : plain;
+            case "" -> mayClassify && looksLikeTorchvision(bytes, network, size)
+                    ? ImagePreprocessing.imageNet(width, height)
+                    : plain;
             case "ssd" -> plain.withRange(-1, 1);
             case "yunet" -> plain.withLetterbox(0, false)
                     .withRange(0, 255)
@@ -51,7 +54,10 @@ final class UsualPreprocessing {
             return size.channels() == 3
                     && network.inputs().get(0).type().isFloating()
                     && session.network().pixels().range().isEmpty()
-                    && outputs.get(0).shape().stream().filter(length -> length > 1).count() == 1
+                    && outputs.get(0).shape().stream()
+                                    .filter(length -> length > 1)
+                                    .count()
+                            == 1
                     && session.network().logits().contains(outputs.get(0).name());
         }
     }

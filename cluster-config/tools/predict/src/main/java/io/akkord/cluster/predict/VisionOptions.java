@@ -1,28 +1,28 @@
 package io.akkord.cluster.predict;
 
-import java.util.ArrayList;
+import io.akkord.api.Session;
+import io.akkord.api.SettingsException;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Processed;
+import io.akkord.image.raster.Mask;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.internal.LayerSource;
 import io.akkord.learn.vision.BoxDecoder;
-import java.util.function.Consumer;
 import io.akkord.learn.vision.Decoder;
 import io.akkord.learn.vision.Gallery;
 import io.akkord.learn.vision.ImageModel;
-import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.image.Images;
-import io.akkord.learn.onnx.internal.LayerSource;
-import io.akkord.learn.data.LearnException;
+import io.akkord.learn.vision.internal.Report;
+import io.akkord.storage.Storage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.akkord.image.raster.Mask;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.akkord.image.OnDamage;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.image.Processed;
-import io.akkord.api.Session;
-import io.akkord.api.SettingsException;
-import io.akkord.storage.Storage;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import io.akkord.learn.vision.internal.Report;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags that choose what a network does with images: classify, detect, segment, or embed and recognize. */
@@ -41,7 +41,9 @@ final class VisionOptions {
                     + " image. An image without a box gets one empty row.")
     private @Nullable String family;
 
-    @Option(names = "--segment", description = "Segments each image, and gives the area of each class that it contains.")
+    @Option(
+            names = "--segment",
+            description = "Segments each image, and gives the area of each class that it contains.")
     private boolean segments;
 
     @Option(names = "--embed", description = "Gives the output of the network as one vector per image.")
@@ -50,7 +52,8 @@ final class VisionOptions {
     @Option(
             names = "--gallery",
             paramLabel = "DIR",
-            description = "Embeds the images of this directory or URL too, and gives the nearest of them for each image.")
+            description =
+                    "Embeds the images of this directory or URL too, and gives the nearest of them for each image.")
     private @Nullable String gallery;
 
     @Option(
@@ -62,14 +65,16 @@ final class VisionOptions {
     @Option(
             names = "--threshold",
             paramLabel = "NUMBER",
-            description = "Sets the score above which a box is kept or a pixel is in the foreground. The default is 0.5.")
+            description =
+                    "Sets the score above which a box is kept or a pixel is in the foreground. The default is 0.5.")
     private @Nullable Double threshold;
 
     @Option(
             names = "--overlap",
             paramLabel = "SHARE",
-            description = "Sets the intersection over union above which the worse of two boxes is suppressed. The default"
-                    + " is 0.45.")
+            description =
+                    "Sets the intersection over union above which the worse of two boxes is suppressed. The default"
+                            + " is 0.45.")
     private @Nullable Double overlap;
 
     /** A model with the form of its rows. */
@@ -80,13 +85,18 @@ final class VisionOptions {
             Session session, ImageOptions images, List<String> classes, OnDamage onDamage, Consumer<String> remarks) {}
 
     boolean isGiven() {
-        return segments || embeds || Stream.of(top, family, gallery, layer, threshold, overlap).anyMatch(Objects::nonNull);
+        return segments
+                || embeds
+                || Stream.of(top, family, gallery, layer, threshold, overlap).anyMatch(Objects::nonNull);
     }
 
     void check(DrawingOptions drawing) {
         boolean embedsImages = embeds || gallery != null;
         require(
-                Stream.of(family != null, segments, embedsImages).filter(given -> given).count() < 2,
+                Stream.of(family != null, segments, embedsImages)
+                                .filter(given -> given)
+                                .count()
+                        < 2,
                 "--detect, --segment and --embed or --gallery are different jobs; give one of them");
         require(
                 top == null || gallery != null || !(embeds || segments || family != null),
@@ -126,7 +136,8 @@ final class VisionOptions {
 
     private Job<?> job(OnnxNetwork network, ImagePreprocessing images, Context context) {
         if (family != null) {
-            return new Job<>(ImageModel.of(network, images, boxes()).withClasses(context.classes()), new Report.OfBoxes());
+            return new Job<>(
+                    ImageModel.of(network, images, boxes()).withClasses(context.classes()), new Report.OfBoxes());
         }
         if (segments) {
             Decoder<Mask> masks = threshold == null ? Decoder.mask() : Decoder.mask(threshold);
@@ -141,7 +152,9 @@ final class VisionOptions {
         ImageModel<float[]> embedder = ImageModel.of(network, images, Decoder.embedding());
         return new Job<>(
                 embedder,
-                gallery == null ? new Report.OfEmbedding() : new Report.OfMatches(known(embedder, gallery, context), count));
+                gallery == null
+                        ? new Report.OfEmbedding()
+                        : new Report.OfMatches(known(embedder, gallery, context), count));
     }
 
     private BoxDecoder boxes() {

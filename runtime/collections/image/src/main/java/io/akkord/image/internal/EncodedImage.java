@@ -1,17 +1,18 @@
 package io.akkord.image.internal;
 
 import io.akkord.image.format.ByteInput;
-import io.akkord.image.kernel.Decoding;
-import java.util.function.Function;
-import io.akkord.image.raster.ImageException;
 import io.akkord.image.format.ImageFormat;
 import io.akkord.image.format.ImageHeader;
-import io.akkord.image.raster.ImageStep;
+import io.akkord.image.kernel.Decoding;
 import io.akkord.image.kernel.Kernel;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.akkord.image.kernel.Orientation;
 import io.akkord.image.kernel.Picture;
+import io.akkord.image.raster.ImageException;
+import io.akkord.image.raster.ImageStep;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** The bytes of an image file with their header. All code that treats an image as a value decodes it through this class. */
 public final class EncodedImage {
 

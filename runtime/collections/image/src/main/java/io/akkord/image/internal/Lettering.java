@@ -1,12 +1,12 @@
 package io.akkord.image.internal;
 
-import io.akkord.image.kernel.Kernel;
-import java.util.Optional;
-import io.akkord.image.raster.Raster;
 import static org.bytedeco.opencv.global.opencv_imgproc.FONT_HERSHEY_SIMPLEX;
 import static org.bytedeco.opencv.global.opencv_imgproc.LINE_AA;
 
+import io.akkord.image.kernel.Kernel;
+import io.akkord.image.raster.Raster;
 import java.text.Normalizer;
+import java.util.Optional;
 import org.bytedeco.opencv.global.opencv_core;
 import org.bytedeco.opencv.global.opencv_imgproc;
 import org.bytedeco.opencv.opencv_core.Mat;

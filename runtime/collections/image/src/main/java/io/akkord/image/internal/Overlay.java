@@ -2,11 +2,12 @@ package io.akkord.image.internal;
 
 import io.akkord.image.raster.Box;
 import io.akkord.image.raster.ImageException;
-import java.util.function.IntBinaryOperator;
-import java.util.List;
-import java.util.Locale;
 import io.akkord.image.raster.Mask;
 import io.akkord.image.raster.Raster;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.IntBinaryOperator;
+
 /** Draws boxes, masks and captions on a color copy of a raster. Lines and letters grow with the image. */
 public final class Overlay {
 

@@ -3,6 +3,7 @@ package io.akkord.image.raster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+
 /**
  * Assigns a class to each pixel of an image. The pixels are run-length encoded, so the mask of a large photo is usually
  * small. Masks are equal if their contents are equal. The array is shared rather than copied, so do not modify it.

@@ -1,6 +1,5 @@
 package io.akkord.image.feature;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
+import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 

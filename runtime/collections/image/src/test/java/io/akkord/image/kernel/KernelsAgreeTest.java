@@ -80,7 +80,9 @@ class KernelsAgreeTest {
             Raster actual = TestImages.apply(Kernel.java(), raster, step);
             assertThat(actual.toString()).isEqualTo(expected.toString());
             assertThat(actual.bits()).isEqualTo(expected.bits());
-            assertThat(TestImages.apart(expected, actual)).as("%s of %s, seed %d", step, raster, seed).isLessThanOrEqualTo(most);
+            assertThat(TestImages.apart(expected, actual))
+                    .as("%s of %s, seed %d", step, raster, seed)
+                    .isLessThanOrEqualTo(most);
         }
     }
 

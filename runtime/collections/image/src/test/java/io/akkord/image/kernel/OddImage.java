@@ -26,7 +26,9 @@ record OddImage(String name, byte[] file, Raster picture, int orientation) {
     Raster upright() {
         boolean onItsSide = orientation >= 5;
         Raster upright = Depth.blackLike(
-                picture, onItsSide ? picture.height() : picture.width(), onItsSide ? picture.width() : picture.height());
+                picture,
+                onItsSide ? picture.height() : picture.width(),
+                onItsSide ? picture.width() : picture.height());
         for (int row = 0; row < picture.height(); row++) {
             for (int column = 0; column < picture.width(); column++) {
                 int right = picture.width() - 1 - column;

@@ -1,11 +1,11 @@
 package io.akkord.image.kernel;
 
-import io.akkord.execution.inline.InlineSession;
-import io.akkord.image.LargeImages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.array.Block;
 import io.akkord.array.Region;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.image.LargeImages;
 import io.akkord.image.TestImages;
 import io.akkord.image.raster.Raster;
 import io.akkord.image.tile.TileSteps;

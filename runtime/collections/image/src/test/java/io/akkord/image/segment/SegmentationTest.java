@@ -1,6 +1,5 @@
 package io.akkord.image.segment;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.bytedeco.opencv.global.opencv_imgproc;
 import org.bytedeco.opencv.opencv_core.Mat;
@@ -122,7 +122,8 @@ class SegmentationTest {
     void segmentsOf16BitsAreThoseOfTheSameImageIn8() {
         Raster bytes = squares(3, 2);
         for (Segmentation way : List.of(new Segmentation.Watershed(6, 10), new Segmentation.Superpixels(10, 10))) {
-            assertThat(way.of(TestImages.times(bytes, 257)).labels()).isEqualTo(way.of(bytes).labels());
+            assertThat(way.of(TestImages.times(bytes, 257)).labels())
+                    .isEqualTo(way.of(bytes).labels());
         }
     }
 
@@ -133,7 +134,9 @@ class SegmentationTest {
         Segmentation components = new Segmentation.Components(false);
         assertThat(components.of(dark).labels()).isEqualTo(components.of(bytes).labels());
         assertThat(new Segmentation.Watershed(6.0 / 257, 10).of(dark).count()).isEqualTo(7);
-        assertThat(components.of(TestImages.apply(Kernel.best(), dark, new ImageStep.Otsu())).count())
+        assertThat(components
+                        .of(TestImages.apply(Kernel.best(), dark, new ImageStep.Otsu()))
+                        .count())
                 .isEqualTo(6);
     }
 }

@@ -1,26 +1,26 @@
 package io.akkord.learn.convert;
 
-import java.util.ArrayList;
-import io.akkord.learn.data.Examples;
-import io.akkord.learn.internal.image.FittedImage;
-import java.util.function.Function;
-import java.io.IOException;
+import io.akkord.api.Session;
 import io.akkord.image.Image;
-import io.akkord.image.raster.ImageException;
 import io.akkord.image.Images;
-import io.akkord.learn.onnx.internal.LayerFeatures;
+import io.akkord.image.Processed;
+import io.akkord.image.raster.ImageException;
+import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import java.util.List;
-import io.akkord.learn.model.Model;
-import java.util.Optional;
 import io.akkord.learn.data.Pixels;
-import io.akkord.learn.model.Predictions;
-import io.akkord.image.Processed;
-import io.akkord.api.Session;
-import io.akkord.storage.StoredFile;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.internal.image.FittedImage;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.onnx.internal.LayerFeatures;
+import io.akkord.storage.StoredFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Contains the operations that turn image files into rows and predictions. Graphs of release 0.3 and earlier call

@@ -1,24 +1,24 @@
 package io.akkord.learn.convert;
 
-import java.util.ArrayList;
-import io.akkord.table.schema.Column;
 import io.akkord.bag.flow.Feed;
-import io.akkord.learn.internal.image.FittedImage;
-import java.io.IOException;
 import io.akkord.image.Image;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Processed;
+import io.akkord.learn.data.Pixels;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.internal.image.FittedImage;
 import io.akkord.learn.internal.image.ImageBatches;
 import io.akkord.learn.internal.image.ImageTable;
-import java.util.Iterator;
-import java.util.List;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
-import io.akkord.image.OnDamage;
-import io.akkord.learn.data.Pixels;
-import io.akkord.image.Processed;
-import java.sql.SQLException;
 import io.akkord.storage.StoredFile;
-import io.akkord.learn.data.Rows;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.schema.Column;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 
 /** Predicts the images of a partition, and returns a row for each. Only a few of them are decoded at a time. */
 public record ImagePredictions(PredictionColumns predicted, OnDamage onDamage) {

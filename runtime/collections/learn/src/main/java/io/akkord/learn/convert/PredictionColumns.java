@@ -1,6 +1,5 @@
 package io.akkord.learn.convert;
 
-import java.util.Arrays;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Predictions;
@@ -14,6 +13,7 @@ import io.akkord.table.value.Names;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -103,7 +103,10 @@ public record PredictionColumns(List<Column> before, Target target, boolean hasP
         List<List<?>> rows = new ArrayList<>();
         for (int row = 0; row < predictions.count(); row++) {
             List<Object> cells = new ArrayList<>();
-            cells.add(target.hasClasses() ? predictions.label(row) : (Object) predictions.values()[row]);
+            cells.add(
+                    target.hasClasses()
+                            ? predictions.label(row)
+                            : (Object) predictions.values()[row]);
             Arrays.stream(predictions.probabilities(), row * classes, (row + 1) * classes)
                     .forEach(cells::add);
             rows.add(cells);

@@ -2,8 +2,8 @@ package io.akkord.learn.data;
 
 import io.akkord.api.internal.Added;
 import io.akkord.image.raster.ImageStep;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Describes how images are prepared for a pretrained network. Each image is resized, its pixel values are scaled to a

@@ -3,9 +3,9 @@ package io.akkord.learn.data;
 import io.akkord.api.internal.Added;
 import io.akkord.image.Image;
 import io.akkord.image.raster.ImageStep;
-import java.util.Optional;
 import io.akkord.image.raster.Raster;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Converts between images and rows of features. A row stores pixel values from 0 to 1 in channel, height, width order.
@@ -70,9 +70,10 @@ public record Pixels(int channels, int height, int width, @Added Optional<Intege
      */
     public double[] row(Raster image) {
         if (image.width() != width || image.height() != height) {
-            throw new LearnException("the image has " + image.width() + " x " + image.height() + " pixels, but a row has "
-                    + width + " x " + height
-                    + "; call model.predict(Image), which resizes an image as the model requires");
+            throw new LearnException(
+                    "the image has " + image.width() + " x " + image.height() + " pixels, but a row has "
+                            + width + " x " + height
+                            + "; call model.predict(Image), which resizes an image as the model requires");
         }
         Raster fitting = image.channels() > channels ? Image.of("", image).raster(new ImageStep.Grey()) : image;
         int dropped = fitting.bits() - imageBits.orElse(fitting.bits());

@@ -1,12 +1,13 @@
 package io.akkord.learn.data;
 
-import java.util.Arrays;
+import ai.onnxruntime.platform.Fp16Conversions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import ai.onnxruntime.platform.Fp16Conversions;
+import java.util.stream.IntStream;
+
 /**
  * Holds an input or output of a neural network, with its elements in row-major order. Tensors are equal if their types,
  * shapes and elements are equal. The array is shared rather than copied, so do not modify it.
@@ -94,7 +95,9 @@ public record Tensor(Type type, List<Integer> shape, byte[] bytes, List<String> 
     public Tensor {
         shape = List.copyOf(shape);
         strings = List.copyOf(strings);
-        double size = shape.stream().mapToDouble(length -> length < 0 ? Double.NaN : length).reduce(1, (a, b) -> a * b);
+        double size = shape.stream()
+                .mapToDouble(length -> length < 0 ? Double.NaN : length)
+                .reduce(1, (a, b) -> a * b);
         if (bytes.length != size * type.size || strings.size() != (type == Type.STRING ? size : 0)) {
             throw new LearnException("a tensor of " + type + " with the shape " + shape + " cannot have "
                     + (type == Type.STRING ? strings.size() : bytes.length / type.size)

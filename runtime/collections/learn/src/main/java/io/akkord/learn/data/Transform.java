@@ -1,6 +1,7 @@
 package io.akkord.learn.data;
 
 import java.util.Optional;
+
 /**
  * Represents a fitted preprocessing step, which derives new features from each row. Implementations must be records,
  * because transforms are sent to workers and saved with models.

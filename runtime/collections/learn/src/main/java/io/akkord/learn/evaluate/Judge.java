@@ -1,13 +1,12 @@
 package io.akkord.learn.evaluate;
 
-import io.akkord.learn.data.ImagePreprocessing;
-import java.util.Optional;
 import io.akkord.api.Internal;
 import io.akkord.learn.convert.FeatureMatch;
 import io.akkord.learn.convert.LabelMatch;
 import io.akkord.learn.convert.RefusedRow;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
@@ -17,6 +16,7 @@ import io.akkord.learn.model.ModelFunction;
 import io.akkord.learn.model.Predictions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,8 +63,9 @@ public record Judge(Layout layout, Target target) {
         Optional<ImagePreprocessing> images = model.imagePreprocessing();
         boolean pads = images.flatMap(ImagePreprocessing::letterbox).isPresent();
         if (pads || images.filter(input -> input.shorterSide() > 0).isPresent()) {
-            throw new LearnException("the model " + (pads ? "letterboxes" : "crops")
-                    + " its images, but those of a dataset are stretched, so the scores would not be those of its predictions;"
+            throw new LearnException(
+                    "the model " + (pads ? "letterboxes" : "crops")
+                            + " its images, but those of a dataset are stretched, so the scores would not be those of its predictions;"
                             + " compare the labels of Inference.predictImages, or use withResize(0) to evaluate it on the rows as they are");
         }
         Target fitted = model.target();

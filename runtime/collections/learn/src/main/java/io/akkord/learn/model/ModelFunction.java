@@ -1,13 +1,13 @@
 package io.akkord.learn.model;
 
-import io.akkord.learn.internal.image.FittedImage;
 import io.akkord.image.Image;
 import io.akkord.learn.data.ImagePreprocessing;
-import java.util.Optional;
-import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.internal.image.FittedImage;
+import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;

@@ -1,7 +1,5 @@
 package io.akkord.learn.onnx;
 
-import io.akkord.learn.onnx.internal.DeclaredPixels;
-import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.Dataset;
@@ -10,6 +8,8 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.DeclaredPixels;
 import io.akkord.learn.onnx.internal.LayerFeatures;
 import io.akkord.learn.onnx.internal.LayerSource;
 import io.akkord.learn.prepare.Preparation;
@@ -49,8 +49,8 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
         String place = Storage.absolute(url);
         return Recorded.value("the layer " + layer + " of " + place, () -> {
             byte[] network = LayerSource.cut(place, layer);
-            LayerFeatures features =
-                    LayerFeatures.of(network, DeclaredPixels.of(new OnnxFile(network)).complete(images));
+            LayerFeatures features = LayerFeatures.of(
+                    network, DeclaredPixels.of(new OnnxFile(network)).complete(images));
             return new Embedding(place, layer, features.images(), features.digest(), features.width());
         });
     }

@@ -1,7 +1,5 @@
 package io.akkord.learn.onnx;
 
-import io.akkord.learn.onnx.internal.DeclaredPixels;
-import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -18,9 +16,11 @@ import io.akkord.learn.model.Predictor;
 import io.akkord.learn.onnx.format.OnnxCheck;
 import io.akkord.learn.onnx.format.OnnxEdits;
 import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.DeclaredPixels;
 import io.akkord.learn.onnx.internal.OnnxJar;
 import io.akkord.learn.onnx.internal.OnnxPredictor;
 import io.akkord.learn.onnx.internal.OnnxSignature;
+import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import io.akkord.learn.onnx.internal.StepExport;
 import java.io.IOException;
 import java.util.List;
@@ -122,13 +122,7 @@ public record OnnxModel(
         OnnxJar.require();
         OnnxFile file = new OnnxFile(bytes);
         Optional<ImagePreprocessing> given = Optional.of(DeclaredPixels.of(file).complete(preprocessing));
-        return new OnnxModel(
-                OnnxSignature.of(file, given).layout(),
-                target,
-                bytes,
-                givesScores,
-                given,
-                learningCurve);
+        return new OnnxModel(OnnxSignature.of(file, given).layout(), target, bytes, givesScores, given, learningCurve);
     }
 
     /**

@@ -1,24 +1,25 @@
 package io.akkord.learn.onnx;
 
-import java.util.Collections;
-import io.akkord.learn.fitting.Digests;
-import java.util.HashMap;
-import io.akkord.learn.onnx.internal.LayerSource;
-import io.akkord.learn.data.LearnException;
-import java.util.List;
-import java.util.Map;
-import io.akkord.learn.onnx.internal.NetworkFiles;
-import java.util.Objects;
-import io.akkord.learn.onnx.format.OnnxCheck;
-import io.akkord.learn.onnx.format.OnnxFile;
-import io.akkord.learn.onnx.internal.OnnxJar;
-import io.akkord.learn.onnx.internal.OnnxSession;
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
-import io.akkord.storage.Storage;
+import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Tensor;
+import io.akkord.learn.fitting.Digests;
+import io.akkord.learn.onnx.format.OnnxCheck;
+import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.LayerSource;
+import io.akkord.learn.onnx.internal.NetworkFiles;
+import io.akkord.learn.onnx.internal.OnnxJar;
+import io.akkord.learn.onnx.internal.OnnxSession;
+import io.akkord.storage.Storage;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+
 /**
  * Runs any ONNX file as a function from named tensors to named tensors. A network is a value that you can use in your own
  * threads, and capture in the functions of bags, tables and streams. Instances are immutable and thread-safe.
@@ -55,7 +56,8 @@ public record OnnxNetwork(String url, byte[] bytes, String digest, String layer,
      */
     public static OnnxNetwork load(String url) {
         String place = Storage.absolute(url);
-        return Recorded.value("the network in " + Redaction.address(place), () -> checked(place, LayerSource.read(place)));
+        return Recorded.value(
+                "the network in " + Redaction.address(place), () -> checked(place, LayerSource.read(place)));
     }
 
     /**

@@ -1,13 +1,14 @@
 package io.akkord.learn.vision;
 
-import java.util.ArrayList;
+import io.akkord.api.Operation1;
 import io.akkord.image.raster.Box;
+import io.akkord.learn.fitting.Require;
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.TypeInference;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import io.akkord.api.Operation1;
-import io.akkord.learn.fitting.Require;
-import io.akkord.table.value.TypeInference;
+
 /**
  * Decodes the outputs of a detector into boxes, in the pixels of the original image and in descending order of their
  * scores. It drops the candidates below a threshold, applies non-maximum suppression within each class, and clips the boxes
@@ -98,7 +99,8 @@ public final class BoxDecoder implements Decoder<List<Box>> {
         List<Box> kept = new ArrayList<>();
         for (Box box : candidates) {
             if (kept.stream()
-                    .noneMatch(better -> better.label().equals(box.label()) && better.intersectionOverUnion(box) > overlap)) {
+                    .noneMatch(better ->
+                            better.label().equals(box.label()) && better.intersectionOverUnion(box) > overlap)) {
                 kept.add(box);
             }
         }

@@ -1,8 +1,9 @@
 package io.akkord.learn.vision;
 
-import java.util.ArrayList;
 import io.akkord.image.raster.Box;
+import java.util.ArrayList;
 import java.util.List;
+
 /** Reads the candidates of one family of detectors, in pixels of the network's input. */
 sealed interface BoxLayout {
 
@@ -25,7 +26,9 @@ sealed interface BoxLayout {
         @Override
         public List<Box> candidates(NetworkOutput output, double threshold) {
             List<Integer> shape = output.shapeOf("scores");
-            if (shape.size() != 3 || shape.get(2) < 2 || !output.shapeOf("boxes").equals(List.of(1, shape.get(1), 4))) {
+            if (shape.size() != 3
+                    || shape.get(2) < 2
+                    || !output.shapeOf("boxes").equals(List.of(1, shape.get(1), 4))) {
                 throw output.refusal(KIND, "scores of the shape [1, N, classes] and boxes of the shape [1, N, 4]");
             }
             int count = shape.get(2);
@@ -45,12 +48,18 @@ sealed interface BoxLayout {
             double width = corners[at + 2] - corners[at];
             double height = corners[at + 3] - corners[at + 1];
             if (Math.min(width, height) < 0 || Math.max(corners[at + 2], corners[at + 3]) > FARTHEST) {
-                throw output.refusal(KIND, "the left, top, right and bottom edges of each box as fractions of the input");
+                throw output.refusal(
+                        KIND, "the left, top, right and bottom edges of each box as fractions of the input");
             }
             int across = output.inputWidth();
             int down = output.inputHeight();
             return new Box(
-                    label, score, (double) corners[at] * across, (double) corners[at + 1] * down, width * across, height * down);
+                    label,
+                    score,
+                    (double) corners[at] * across,
+                    (double) corners[at + 1] * down,
+                    width * across,
+                    height * down);
         }
     }
 
@@ -120,7 +129,8 @@ sealed interface BoxLayout {
                         || !output.shapeOf("obj_" + stride).equals(List.of(1, cells, 1))
                         || !output.shapeOf("bbox_" + stride).equals(List.of(1, cells, 4))) {
                     throw output.refusal(
-                            "YuNet", "cls, obj and bbox for the strides 8, 16 and 32 of an input whose sides are multiples of 32");
+                            "YuNet",
+                            "cls, obj and bbox for the strides 8, 16 and 32 of an input whose sides are multiples of 32");
                 }
                 float[] faces = output.probabilities("cls_" + stride);
                 float[] objects = output.probabilities("obj_" + stride);

@@ -1,14 +1,15 @@
 package io.akkord.learn.vision;
 
-import io.akkord.table.value.ClassToken;
+import io.akkord.api.Operation1;
+import io.akkord.image.raster.Mask;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.ClassToken;
 import java.util.List;
 import java.util.Map;
-import io.akkord.image.raster.Mask;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.api.Operation1;
 import java.util.Optional;
-import io.akkord.learn.data.Tensor;
+
 /**
  * Turns the outputs of a network for one image into a result. The factories cover labels, masks, embeddings and your own
  * functions, and {@link BoxDecoder} covers detectors. A decoder refuses outputs that do not have the form it expects.

@@ -1,6 +1,7 @@
 package io.akkord.learn.vision;
 
 import io.akkord.table.schema.Column;
+
 /** Flattens the only output. */
 record EmbeddingDecoder() implements Decoder<float[]> {
 

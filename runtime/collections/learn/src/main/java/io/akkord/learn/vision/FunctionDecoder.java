@@ -1,9 +1,10 @@
 package io.akkord.learn.vision;
 
-import io.akkord.table.value.ClassToken;
 import io.akkord.table.schema.Column;
-import java.util.List;
+import io.akkord.table.value.ClassToken;
 import io.akkord.table.value.TypeInference;
+import java.util.List;
+
 /** Calls a user's function. */
 record FunctionDecoder<T>(ClassToken type, UserFunction<T> function) implements Decoder<T> {
 

@@ -1,9 +1,10 @@
 package io.akkord.learn.vision;
 
-import io.akkord.learn.data.LearnException;
-import java.util.List;
 import io.akkord.image.Processed;
+import io.akkord.learn.data.LearnException;
 import io.akkord.learn.fitting.Require;
+import java.util.List;
+
 /**
  * Finds the named embeddings that are most similar to another, such as the known faces that resemble a new one. The search
  * is exact, and compares by cosine similarity. A gallery is immutable and thread-safe, and the functions of bags, tables and
@@ -56,8 +57,8 @@ public final class Gallery {
             squares += (double) value * value;
         }
         if (embedding.length != width || !Double.isFinite(squares)) {
-            throw new LearnException("an embedding has " + embedding.length + " numbers with the norm " + Math.sqrt(squares)
-                    + "; give " + width + " finite numbers, from the model that made the gallery");
+            throw new LearnException("an embedding has " + embedding.length + " numbers with the norm "
+                    + Math.sqrt(squares) + "; give " + width + " finite numbers, from the model that made the gallery");
         }
         double norm = squares == 0 ? 1 : Math.sqrt(squares);
         float[] unit = new float[width];

@@ -1,28 +1,29 @@
 package io.akkord.learn.vision;
 
+import io.akkord.api.Operation1;
+import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.akkord.bag.Bag;
-import io.akkord.table.schema.Column;
-import java.io.IOException;
 import io.akkord.image.Image;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Processed;
 import io.akkord.image.raster.ImageException;
 import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.learn.internal.image.ImageTable;
-import io.akkord.table.JavaFunction;
 import io.akkord.learn.data.LearnException;
-import java.util.List;
-import io.akkord.image.OnDamage;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.api.Operation1;
-import io.akkord.image.Processed;
 import io.akkord.learn.fitting.Require;
-import java.util.stream.Stream;
+import io.akkord.learn.internal.image.ImageTable;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.table.JavaFunction;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
-import io.akkord.api.Task;
+import io.akkord.table.schema.Column;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Applies a pretrained network to images, with its own preprocessing and a decoder for its outputs. The same model works on
  * one image in your application, on a bag, in SQL and as the function of a stream's {@code map}. Instances are immutable and
@@ -136,8 +137,8 @@ public record ImageModel<T>(
      * or cache the table if you need it twice.
      */
     public Table predict(Tables tables, Bag<Image> images) {
-        ImageTable table = new ImageTable(
-                ImageTable.columns(List.of(ImageTable.FILE, decoder.column()), onDamage), onDamage);
+        ImageTable table =
+                new ImageTable(ImageTable.columns(List.of(ImageTable.FILE, decoder.column()), onDamage), onDamage);
         return ImageTable.of(
                 tables,
                 table.columns(),
@@ -167,8 +168,7 @@ public record ImageModel<T>(
                                 : "STRUCT(" + column.name() + " " + column.type() + ", error VARCHAR)");
     }
 
-    private record OfPartition<T>(ImageModel<T> model)
-            implements Operation1<Stream<Image>, Stream<Processed<T>>> {
+    private record OfPartition<T>(ImageModel<T> model) implements Operation1<Stream<Image>, Stream<Processed<T>>> {
         @Override
         public Stream<Processed<T>> apply(Stream<Image> images) {
             ImageRunner<T> runner = ImageRunner.of(model);

@@ -1,31 +1,32 @@
 package io.akkord.learn.vision;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.akkord.learn.internal.image.FittedImage;
-import java.util.HashMap;
 import io.akkord.image.Image;
-import io.akkord.learn.internal.image.ImageBatches;
-import io.akkord.learn.onnx.internal.ImageInput;
-import io.akkord.learn.data.ImagePreprocessing;
-import java.util.Iterator;
-import io.akkord.learn.data.LearnException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.akkord.learn.onnx.internal.LoadedNetwork;
-import java.util.Map;
-import io.akkord.learn.onnx.internal.NetworkFiles;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.learn.onnx.internal.OnnxSession;
-import java.util.Optional;
-import io.akkord.learn.internal.image.Placement;
 import io.akkord.image.Processed;
 import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.internal.image.FittedImage;
+import io.akkord.learn.internal.image.ImageBatches;
+import io.akkord.learn.internal.image.Placement;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.internal.ImageInput;
+import io.akkord.learn.onnx.internal.LoadedNetwork;
+import io.akkord.learn.onnx.internal.NetworkFiles;
+import io.akkord.learn.onnx.internal.OnnxSession;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import io.akkord.learn.data.Tensor;
+
 /** Prepares images, runs a network on batches of them, and decodes its outputs. It keeps the network loaded until it is closed. */
 final class ImageRunner<T> implements AutoCloseable {
 
@@ -80,7 +81,8 @@ final class ImageRunner<T> implements AutoCloseable {
     }
 
     Stream<Processed<T>> applyAll(Iterator<Image> images) {
-        Iterator<Processed<T>> results = ImageBatches.of(images, model.onDamage(), mostImages(), this::fit, this::decoded);
+        Iterator<Processed<T>> results =
+                ImageBatches.of(images, model.onDamage(), mostImages(), this::fit, this::decoded);
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(results, Spliterator.ORDERED), false);
     }
 
@@ -134,7 +136,9 @@ final class ImageRunner<T> implements AutoCloseable {
         Map<String, Tensor> inputs = new HashMap<>(model.network().constants());
         inputs.put(
                 inputName,
-                declaredBatch == 0 ? new Tensor(batch.type(), batch.shape().subList(1, 4), batch.bytes(), List.of()) : batch);
+                declaredBatch == 0
+                        ? new Tensor(batch.type(), batch.shape().subList(1, 4), batch.bytes(), List.of())
+                        : batch);
         Map<String, Tensor> all = loaded.run(inputs);
         List<NetworkOutput> outputs = new ArrayList<>();
         for (FittedImage image : images) {

@@ -1,14 +1,15 @@
 package io.akkord.learn.vision;
 
-import io.akkord.table.schema.Column;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.akkord.learn.fitting.Logits;
-import java.util.PriorityQueue;
-import io.akkord.learn.fitting.Require;
 import io.akkord.learn.data.Tensor;
+import io.akkord.learn.fitting.Logits;
+import io.akkord.learn.fitting.Require;
+import io.akkord.table.schema.Column;
 import io.akkord.table.value.TypeInference;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+
 /** Finds the most probable classes. Of equal ones, the first comes first. */
 record LabelDecoder(int count) implements Decoder<List<Label>> {
 
@@ -27,7 +28,8 @@ record LabelDecoder(int count) implements Decoder<List<Label>> {
             throw output.refusal(KIND, "one floating-point score for each of two or more classes");
         }
         float[] given = output.areLogits(name) ? output.finite(name) : output.probabilities(name);
-        double[] scores = IntStream.range(0, given.length).mapToDouble(i -> given[i]).toArray();
+        double[] scores =
+                IntStream.range(0, given.length).mapToDouble(i -> given[i]).toArray();
         if (output.areLogits(name)) {
             Logits.softmax(scores);
         }

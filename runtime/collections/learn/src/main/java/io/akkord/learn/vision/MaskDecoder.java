@@ -1,17 +1,18 @@
 package io.akkord.learn.vision;
 
+import io.akkord.image.raster.Mask;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.internal.image.Placement;
+import io.akkord.table.schema.Column;
+import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.akkord.table.schema.Column;
-import java.util.stream.IntStream;
-import io.akkord.learn.data.LearnException;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.LongSummaryStatistics;
-import io.akkord.image.raster.Mask;
 import java.util.Optional;
-import io.akkord.learn.internal.image.Placement;
-import io.akkord.table.value.TypeInference;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 /** Brings the map of a segmentation network to the size of the original image. */
 record MaskDecoder(Optional<Double> threshold) implements Decoder<Mask> {
 
@@ -77,7 +78,8 @@ record MaskDecoder(Optional<Double> threshold) implements Decoder<Mask> {
         } else if (shape.size() == 4 && shape.get(0) == 1) {
             readings.add(new Grid(shape.get(3), shape.get(2), shape.get(1), 1, shape.get(2) * shape.get(3)));
             readings.add(
-                    output.hasChannelsLast() ? 0 : 1, new Grid(shape.get(2), shape.get(1), shape.get(3), shape.get(3), 1));
+                    output.hasChannelsLast() ? 0 : 1,
+                    new Grid(shape.get(2), shape.get(1), shape.get(3), shape.get(3), 1));
         }
         double ratio = (double) output.inputHeight() / output.inputWidth();
         return readings.stream()
@@ -85,7 +87,8 @@ record MaskDecoder(Optional<Double> threshold) implements Decoder<Mask> {
                         && grid.channels <= MOST_CLASSES
                         && Math.abs(grid.width * ratio - grid.height) < 1 + ratio)
                 .findFirst()
-                .orElseThrow(() -> output.refusal(KIND, "a map in the proportions of its input, with at most 256 classes"));
+                .orElseThrow(
+                        () -> output.refusal(KIND, "a map in the proportions of its input, with at most 256 classes"));
     }
 
     /** Between cells of the same class, interpolation cannot give another, so it is needed only at the borders. */

@@ -1,16 +1,17 @@
 package io.akkord.learn.vision;
 
 import io.akkord.image.raster.Box;
-import java.util.Collections;
-import io.akkord.learn.onnx.internal.ImageInput;
 import io.akkord.learn.data.ImagePreprocessing;
-import java.util.stream.IntStream;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.internal.image.Placement;
+import io.akkord.learn.onnx.internal.ImageInput;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import io.akkord.learn.internal.image.Placement;
 import java.util.Set;
-import io.akkord.learn.data.Tensor;
+import java.util.stream.IntStream;
+
 /**
  * Holds the outputs of a network for one image, and knows where the image lay in the network's input. The tensors are those
  * of a batch of one, even if the image was part of a larger batch.
@@ -27,7 +28,11 @@ public final class NetworkOutput {
     private final List<String> classes;
 
     NetworkOutput(
-            Map<String, Tensor> tensors, Set<String> logits, ImageInput input, Placement placement, List<String> classes) {
+            Map<String, Tensor> tensors,
+            Set<String> logits,
+            ImageInput input,
+            Placement placement,
+            List<String> classes) {
         this.tensors = Collections.unmodifiableMap(tensors);
         this.logits = logits;
         this.input = input;
@@ -167,15 +172,16 @@ public final class NetworkOutput {
         float[] values = finite(name);
         for (float value : values) {
             if (value < -ROUNDING || value > 1 + ROUNDING) {
-                throw new LearnException("the output \"" + name + "\" of the network contains " + value
-                        + ", which is not a probability; give a mask its threshold, or decode the output with your own function");
+                throw new LearnException(
+                        "the output \"" + name + "\" of the network contains " + value
+                                + ", which is not a probability; give a mask its threshold, or decode the output with your own function");
             }
         }
         return values;
     }
 
     LearnException refusal(String kind, String expected) {
-        return new LearnException("the network is not " + kind + ", because it gives " + tensors + " instead of " + expected
-                + "; choose another decoder or output, or write a decoder with Decoder.of or BoxDecoder.of");
+        return new LearnException("the network is not " + kind + ", because it gives " + tensors + " instead of "
+                + expected + "; choose another decoder or output, or write a decoder with Decoder.of or BoxDecoder.of");
     }
 }

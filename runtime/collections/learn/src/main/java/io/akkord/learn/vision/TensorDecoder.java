@@ -1,10 +1,11 @@
 package io.akkord.learn.vision;
 
+import io.akkord.learn.data.Tensor;
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.TypeInference;
 import java.util.List;
 import java.util.Map;
-import io.akkord.learn.data.Tensor;
-import io.akkord.table.value.TypeInference;
+
 /** Passes on all outputs. */
 record TensorDecoder() implements Decoder<Map<String, Tensor>> {
 

@@ -1,9 +1,10 @@
 package io.akkord.learn.vision;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** A user's function in a decoder. Its captured values are decoded once for each copy of the decoder, and not for each image. */
 final class UserFunction<T> {
 

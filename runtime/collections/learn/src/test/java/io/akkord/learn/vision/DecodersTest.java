@@ -1,21 +1,22 @@
 package io.akkord.learn.vision;
 
-import io.akkord.image.raster.Box;
-import io.akkord.image.Image;
-import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.image.raster.ImageStep;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import io.akkord.image.raster.Mask;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.image.Processed;
-import org.junit.jupiter.api.Test;
+import static io.akkord.learn.data.ImagePreprocessing.letterboxed;
+import static io.akkord.learn.data.ImagePreprocessing.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import static io.akkord.learn.data.ImagePreprocessing.letterboxed;
-import static io.akkord.learn.data.ImagePreprocessing.stretched;
+
+import io.akkord.image.Image;
+import io.akkord.image.Processed;
+import io.akkord.image.raster.Box;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Mask;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.onnx.OnnxNetwork;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class DecodersTest {
 
@@ -24,7 +25,8 @@ class DecodersTest {
     /** The left quarter is blue, and the rest is green. */
     private static final Image FLAG = Networks.drawn("flag", 80, 40, (x, y) -> x < 20 ? 0x0000ff : 0x00ff00);
 
-    private static List<String> boxes(String network, ImagePreprocessing images, BoxDecoder decoder, String... classes) {
+    private static List<String> boxes(
+            String network, ImagePreprocessing images, BoxDecoder decoder, String... classes) {
         return ImageModel.of(Networks.load(network), images, decoder).withClasses(List.of(classes)).apply(WIDE).stream()
                 .map(box -> String.format(
                         Locale.ROOT,
@@ -45,7 +47,12 @@ class DecodersTest {
                     assertThat(boxes(network, stretched(32, 32), decoder, "cat", "dog"))
                             .as(network)
                             .containsExactly("cat 0.9 80,60 80x40", "dog 0.7 80,60 80x40");
-                    assertThat(boxes(network, letterboxed(32, 32), decoder.withThreshold(0.75).withOverlap(1), "cat", "dog"))
+                    assertThat(boxes(
+                                    network,
+                                    letterboxed(32, 32),
+                                    decoder.withThreshold(0.75).withOverlap(1),
+                                    "cat",
+                                    "dog"))
                             .as(network)
                             .containsExactly("cat 0.9 80,40 80x80", "cat 0.8 90,40 80x80");
                 });
@@ -66,7 +73,8 @@ class DecodersTest {
     @Test
     void aMaskHasTheSizeOfThePhotoWhateverTheLayoutOfTheOutput() {
         for (String network : List.of("first", "last", "indexes")) {
-            for (ImagePreprocessing images : List.of(stretched(8, 8), letterboxed(8, 8).withLetterbox(0, true))) {
+            for (ImagePreprocessing images :
+                    List.of(stretched(8, 8), letterboxed(8, 8).withLetterbox(0, true))) {
                 Mask mask = ImageModel.of(Networks.load(network), images, Decoder.mask())
                         .withClasses(List.of("red", "green", "blue"))
                         .apply(FLAG);
@@ -84,7 +92,9 @@ class DecodersTest {
         OnnxNetwork blue = Networks.load("blue");
         ImagePreprocessing logits = stretched(8, 8).withRange(-4, 4);
 
-        assertThat(ImageModel.of(blue, stretched(8, 8), Decoder.mask()).apply(FLAG).area("foreground"))
+        assertThat(ImageModel.of(blue, stretched(8, 8), Decoder.mask())
+                        .apply(FLAG)
+                        .area("foreground"))
                 .isEqualTo(800);
         assertThat(ImageModel.of(blue, logits, Decoder.mask(0)).apply(FLAG).area("foreground"))
                 .isEqualTo(800);
@@ -113,7 +123,8 @@ class DecodersTest {
         assertRefused("yolov5", 32, BoxDecoder.yoloV8(), "not a YOLOv8 detector");
         assertRefused("fractions", 32, BoxDecoder.yoloV8(), "centers and sizes in pixels");
         assertRefused("ssd", 32, BoxDecoder.yuNet(), "not YuNet");
-        assertThatThrownBy(() -> ImageModel.of(Networks.load("first"), stretched(8, 8).withResize(9), Decoder.mask()))
+        assertThatThrownBy(() ->
+                        ImageModel.of(Networks.load("first"), stretched(8, 8).withResize(9), Decoder.mask()))
                 .hasMessageContaining("the preprocessing crops it");
         assertThatThrownBy(() -> boxes("yolov8", stretched(32, 32), BoxDecoder.yoloV8(), "cat"))
                 .hasMessageContaining("has 2 classes, but 1 names");

@@ -1,41 +1,41 @@
 package io.akkord.learn.vision;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import io.akkord.bag.Bag;
-import io.akkord.learn.data.Dataset;
-import io.akkord.learn.Datasets;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.akkord.image.Image;
-import io.akkord.learn.convert.ImageFiles;
-import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.image.raster.ImageStep;
-import io.akkord.image.Images;
-import io.akkord.learn.Inference;
-import io.akkord.execution.inline.InlineSession;
-import java.util.List;
-import io.akkord.learn.model.Model;
-import io.akkord.learn.Models;
-import io.akkord.learn.neighbours.NearestNeighbours;
-import io.akkord.image.OnDamage;
-import io.akkord.learn.onnx.OnnxModel;
-import io.akkord.learn.data.Pixels;
-import io.akkord.image.raster.Raster;
-import io.akkord.image.Saved;
-import io.akkord.api.Session;
-import io.akkord.storage.Storage;
-import io.akkord.table.Table;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static io.akkord.learn.data.ImagePreprocessing.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import io.akkord.learn.convert.ImageFiles.Labelled;
-import static io.akkord.learn.data.ImagePreprocessing.stretched;
 
+import io.akkord.api.Session;
+import io.akkord.bag.Bag;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.image.Image;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Saved;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Raster;
+import io.akkord.learn.Datasets;
+import io.akkord.learn.Inference;
+import io.akkord.learn.Models;
+import io.akkord.learn.convert.ImageFiles;
+import io.akkord.learn.convert.ImageFiles.Labelled;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.neighbours.NearestNeighbours;
+import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.storage.Storage;
+import io.akkord.table.Table;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Covers images in the API for models that predict one class or number. */
 class ImageClassifiersTest {
@@ -58,7 +58,10 @@ class ImageClassifiersTest {
     }
 
     private List<String> labels(Model model, String place) {
-        return Inference.of(session, model).predictImages(place).select("prediction").toList(String.class);
+        return Inference.of(session, model)
+                .predictImages(place)
+                .select("prediction")
+                .toList(String.class);
     }
 
     @Test
@@ -74,7 +77,9 @@ class ImageClassifiersTest {
         String pattern = Networks.photos(folder) + "/{a,c}.png";
 
         for (String name : List.of("half", "bytes", "fixed")) {
-            assertThat(labels(classifier(name, stretched(4, 4)), pattern)).as(name).containsExactly("red", "green");
+            assertThat(labels(classifier(name, stretched(4, 4)), pattern))
+                    .as(name)
+                    .containsExactly("red", "green");
         }
     }
 
@@ -83,9 +88,11 @@ class ImageClassifiersTest {
         String photos = Networks.photos(folder);
         Inference inference = Inference.of(session, classifier("open", stretched(4, 4)));
         Inference skipping = inference.onDamage(OnDamage.SKIP).withProbabilities();
-        Bag<Image> pipeline = Images.in(session).read(Images.files(photos + "/**").with(new ImageStep.Flip(true)));
+        Bag<Image> pipeline =
+                Images.in(session).read(Images.files(photos + "/**").with(new ImageStep.Flip(true)));
 
-        assertThatThrownBy(() -> inference.predictImages(photos).rows()).hasMessageContainingAll("b.jpg", "OnDamage.SKIP");
+        assertThatThrownBy(() -> inference.predictImages(photos).rows())
+                .hasMessageContainingAll("b.jpg", "OnDamage.SKIP");
         for (Table table : List.of(skipping.predictImages(photos), skipping.predictImages(pipeline))) {
             assertThat(table.rows())
                     .extracting(
@@ -108,16 +115,21 @@ class ImageClassifiersTest {
         assertThat(model.predict(blueCentre).label(0)).isEqualTo("blue");
         assertThatThrownBy(() -> Pixels.of(model.layout()).row(blueCentre.raster()))
                 .hasMessageContainingAll("120 x 20", "predict(Image)");
-        assertThat(new Pixels(1, 1, 1).row(Networks.plain("", 1, 1, 0x00ff00).raster())).containsExactly(150 / 255.0);
+        assertThat(new Pixels(1, 1, 1).row(Networks.plain("", 1, 1, 0x00ff00).raster()))
+                .containsExactly(150 / 255.0);
     }
 
     @Test
     void aSavedModelKeepsItsOptionsInAFormatThatOlderReleasesRefuse() throws IOException {
-        OnnxModel model = classifier("declared", stretched(4, 4).withLetterbox(9, false).withFilter(ImageStep.Filter.CUBIC));
+        OnnxModel model =
+                classifier("declared", stretched(4, 4).withLetterbox(9, false).withFilter(ImageStep.Filter.CUBIC));
         String saved = Models.save(model, folder + "/model");
 
         assertThat(Models.load(saved).imagePreprocessing()).isEqualTo(model.images());
-        assertThat(Models.load(saved).predict(Networks.plain("", 9, 9, 0xff0000)).label(0)).isEqualTo("blue");
+        assertThat(Models.load(saved)
+                        .predict(Networks.plain("", 9, 9, 0xff0000))
+                        .label(0))
+                .isEqualTo("blue");
         assertThat(Path.of(saved, "model.json")).content().contains("\"version\" : 3");
     }
 
@@ -135,14 +147,18 @@ class ImageClassifiersTest {
     @Test
     void aDatasetKeepsSixteenBitsWhileStoredGraphsAndSavedModelsOfEarlierReleasesKeepEight() throws IOException {
         List<Labelled> images = dimImages();
-        Dataset data = Datasets.in(session).images(folder + "/cells/*/*.png", 1, 1).grey().classes();
+        Dataset data = Datasets.in(session)
+                .images(folder + "/cells/*/*.png", 1, 1)
+                .grey()
+                .classes();
         Path saved = Path.of(Models.save(session.compute(NearestNeighbours.of(1).fit(data)), folder + "/model"));
         Image light = Image.read(images.get(3).file());
 
         assertThat(session.compute(data.whole()).rows().numbers())
                 .containsExactly(256 / 65_535.0, 260 / 65_535.0, 500 / 65_535.0, 510 / 65_535.0);
         assertThat(Models.load(saved.toString()).predict(light).label(0)).isEqualTo("light");
-        Rows stored = ImageFiles.decode(new Pixels(1, 1, 1), images, false).examples().rows();
+        Rows stored =
+                ImageFiles.decode(new Pixels(1, 1, 1), images, false).examples().rows();
         assertThat(stored.numbers()).containsOnly(1 / 255.0);
 
         Path description = saved.resolve("model.json");

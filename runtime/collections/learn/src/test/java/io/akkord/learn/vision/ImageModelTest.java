@@ -1,35 +1,35 @@
 package io.akkord.learn.vision;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.Arrays;
-import io.akkord.bag.Bag;
-import io.akkord.bag.Bags;
-import io.akkord.image.raster.Box;
-import java.io.IOException;
-import io.akkord.image.Image;
-import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.image.raster.ImageStep;
-import io.akkord.image.Images;
-import io.akkord.execution.inline.InlineSession;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.akkord.image.OnDamage;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.image.Processed;
-import io.akkord.image.raster.Raster;
-import io.akkord.api.Session;
-import io.akkord.table.Table;
-import io.akkord.table.Tables;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.learn.data.Tensor;
-import org.junit.jupiter.api.Test;
+import static io.akkord.learn.data.ImagePreprocessing.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import static io.akkord.learn.data.ImagePreprocessing.stretched;
 
+import io.akkord.api.Session;
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.image.Image;
+import io.akkord.image.Images;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Processed;
+import io.akkord.image.raster.Box;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ImageModelTest {
 
@@ -55,17 +55,20 @@ class ImageModelTest {
 
         assertThat(means("open", caffe).apply(ORANGE)).containsExactly(-3, 108, 155);
         assertThat(means("open", bytes.withLetterbox(100, true)).apply(ORANGE)).containsExactly(177.5f, 114, 50);
-        assertThat(means("open", bytes.withResize(5).withFilter(ImageStep.Filter.CUBIC)).apply(ORANGE))
+        assertThat(means("open", bytes.withResize(5).withFilter(ImageStep.Filter.CUBIC))
+                        .apply(ORANGE))
                 .containsExactly(255, 128, 0);
     }
 
     @Test
     void bytesAndWhatTheFileDeclaresNeedNoOptionButGiveWayToOne() {
-        ImagePreprocessing chosen = stretched(4, 4).withRange(0, 1).withChannelOrder(ImagePreprocessing.ChannelOrder.RGB);
+        ImagePreprocessing chosen =
+                stretched(4, 4).withRange(0, 1).withChannelOrder(ImagePreprocessing.ChannelOrder.RGB);
 
         assertThat(means("bytes", stretched(4, 4)).apply(ORANGE)).containsExactly(255, 128, 0);
         assertThat(means("declared", stretched(4, 4)).apply(ORANGE)).containsExactly(0, 128, 255);
-        assertThat(means("declared", chosen).apply(ORANGE)).containsExactly(new float[] {1, 128 / 255f, 0}, within(1e-6f));
+        assertThat(means("declared", chosen).apply(ORANGE))
+                .containsExactly(new float[] {1, 128 / 255f, 0}, within(1e-6f));
         assertThatThrownBy(() -> means("bytes", ImagePreprocessing.imageNet(4, 4)))
                 .hasMessageContaining("cannot hold normalized values");
     }
@@ -78,7 +81,8 @@ class ImageModelTest {
         ImagePreprocessing full = stretched(4, 4).withRange(0, 65_535);
 
         assertThat(List.of(full, full.withResize(5), full.withLetterbox(0, true)))
-                .allSatisfy(images -> assertThat(means("open", images).apply(dim)).containsExactly(1000, 1000, 1000));
+                .allSatisfy(
+                        images -> assertThat(means("open", images).apply(dim)).containsExactly(1000, 1000, 1000));
     }
 
     @Test
@@ -88,9 +92,11 @@ class ImageModelTest {
                 .toList();
         ImagePreprocessing bytes = stretched(4, 4).withRange(0, 255);
 
-        for (ImageModel<float[]> model : List.of(means("fixed", bytes), means("open", bytes).withBatchSize(5))) {
+        for (ImageModel<float[]> model :
+                List.of(means("fixed", bytes), means("open", bytes).withBatchSize(5))) {
             assertThat(model.onDamage(OnDamage.SKIP).predict(images))
-                    .extracting(result -> result.value() == null ? result.name() : result.name() + "=" + (int) result.value()[2])
+                    .extracting(result ->
+                            result.value() == null ? result.name() : result.name() + "=" + (int) result.value()[2])
                     .containsExactly("0=0", "bad1", "2=2", "3=3", "4=4", "bad5", "6=6", "7=7", "8=8", "bad9", "10=10");
             assertThatThrownBy(() -> model.predict(images)).hasMessageContainingAll("bad1", "OnDamage.SKIP");
         }
@@ -98,8 +104,8 @@ class ImageModelTest {
 
     @Test
     void anOutputWhoseFirstAxisIsNotTheBatchIsNeverDividedAmongImages() {
-        ImageModel<float[]> model =
-                ImageModel.of(Networks.load("listing"), stretched(4, 4), Decoder.embedding()).withBatchSize(2);
+        ImageModel<float[]> model = ImageModel.of(Networks.load("listing"), stretched(4, 4), Decoder.embedding())
+                .withBatchSize(2);
 
         assertThat(model.predict(List.of(Networks.plain("", 4, 4, 0xff0000), Networks.plain("", 4, 4, 0x0000ff))))
                 .extracting(Processed::value)
@@ -109,9 +115,11 @@ class ImageModelTest {
     @Test
     void aFurtherInputNeedsAFixedValue() {
         OnnxNetwork network = Networks.load("sized");
-        Decoder<Double> red = Decoder.of(Double.class, output -> output.tensor("y").get(0, 0, 0, 0));
+        Decoder<Double> red =
+                Decoder.of(Double.class, output -> output.tensor("y").get(0, 0, 0, 0));
 
-        assertThat(ImageModel.of(network.withInput("gain", Tensor.of(new float[] {3}, 1)), stretched(4, 4), red).apply(ORANGE))
+        assertThat(ImageModel.of(network.withInput("gain", Tensor.of(new float[] {3}, 1)), stretched(4, 4), red)
+                        .apply(ORANGE))
                 .isEqualTo(3);
         assertThatThrownBy(() -> ImageModel.of(network, stretched(4, 4), red)).hasMessageContaining("withInput");
     }
@@ -127,7 +135,9 @@ class ImageModelTest {
         String summary = "select coalesce(labels[1].name, error[-5:]) from {0}";
         List<String> expected = List.of("red", "bytes", "green", "blue");
 
-        assertThat(photos.filter(photo -> photo.name().endsWith("png")).map(model).toList())
+        assertThat(photos.filter(photo -> photo.name().endsWith("png"))
+                        .map(model)
+                        .toList())
                 .extracting(labels -> labels.get(0).name())
                 .containsExactly("red", "green", "blue");
         assertThat(model.predict(tables, photos).columns()).containsExactly("file", "labels", "error");
@@ -135,7 +145,8 @@ class ImageModelTest {
                         model.predict(tables, photos),
                         tables.sql("select unnest({0}(name)) from {1}", model.function(tables, String.class), files),
                         tables.sql("select unnest({0}(bytes)) from {1}", model.function(tables, byte[].class), files)))
-                .allSatisfy(table -> assertThat(tables.sql(summary, table).toList(String.class)).isEqualTo(expected));
+                .allSatisfy(table -> assertThat(tables.sql(summary, table).toList(String.class))
+                        .isEqualTo(expected));
     }
 
     @Test
@@ -147,12 +158,16 @@ class ImageModelTest {
                 Decoder.mask(), "mask.runs[2]",
                 Decoder.embedding(), "len(embedding) - 132",
                 Decoder.tensors(), "outputs['y'].shape[2] * 20",
-                Decoder.of(Integer.class, output -> output.imageWidth() * output.imageHeight() + offset), "prediction - 7",
-                BoxDecoder.of(output -> List.of(new Box("all", 1, -offset, 0, 20, 8))), "boxes[1].width * boxes[1].height");
+                Decoder.of(Integer.class, output -> output.imageWidth() * output.imageHeight() + offset),
+                        "prediction - 7",
+                BoxDecoder.of(output -> List.of(new Box("all", 1, -offset, 0, 20, 8))),
+                        "boxes[1].width * boxes[1].height");
 
         queries.forEach((decoder, pixels) -> {
-            Table table = ImageModel.of(Networks.load("first"), stretched(8, 8), decoder).predict(tables, photo);
-            assertThat(tables.sql("select (" + pixels + ")::integer from {0}", table).toList(Integer.class))
+            Table table = ImageModel.of(Networks.load("first"), stretched(8, 8), decoder)
+                    .predict(tables, photo);
+            assertThat(tables.sql("select (" + pixels + ")::integer from {0}", table)
+                            .toList(Integer.class))
                     .as(pixels)
                     .containsExactly(60);
         });

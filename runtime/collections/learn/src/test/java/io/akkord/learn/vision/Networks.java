@@ -1,15 +1,15 @@
 package io.akkord.learn.vision;
 
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.akkord.image.Image;
-import java.util.function.IntBinaryOperator;
-import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.image.raster.Raster;
-import io.akkord.storage.Storage;
 import io.akkord.learn.Python;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.IntBinaryOperator;
 
 /** Generated networks with the shapes of real ones, and images for them. The networks are written once for all tests. */
 final class Networks {

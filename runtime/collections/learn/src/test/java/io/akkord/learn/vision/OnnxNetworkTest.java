@@ -1,20 +1,21 @@
 package io.akkord.learn.vision;
 
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.akkord.learn.onnx.internal.NetworkUnavailable;
-import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.api.TaskEnvironment;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.learn.data.Tensor;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.internal.NetworkUnavailable;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OnnxNetworkTest {
 

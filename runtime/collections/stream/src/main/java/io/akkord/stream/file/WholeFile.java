@@ -21,7 +21,8 @@ import java.util.Optional;
 final class WholeFile {
 
     /** The bytes are copied when they are sent on or stored, and other tasks need the heap too. */
-    private static final long MOST_BYTES = Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 8);
+    private static final long MOST_BYTES =
+            Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 8);
 
     private final Storage storage = Storage.guarded();
     private final String folder;
@@ -66,7 +67,8 @@ final class WholeFile {
             return;
         }
         Optional<Instant> modified = FolderListing.isBucket(folder) ? Optional.empty() : storage.lastModified(file);
-        each.accept(new SourceRecord(file.url(), range.to() - 1, file.url().getBytes(UTF_8), bytes, List.of(), modified));
+        each.accept(
+                new SourceRecord(file.url(), range.to() - 1, file.url().getBytes(UTF_8), bytes, List.of(), modified));
     }
 
     void requireKept() throws IOException {

@@ -53,8 +53,7 @@ final class WholeFilesSurvey {
         this.survey = survey;
         this.now = survey.now().toEpochMilli();
         this.waits = !survey.isFinal() && source.settleMillis() > 0 && !FolderListing.isBucket(folder.path());
-        this.outputFolders =
-                SourceUse.of(survey).map(SourceUse::outputFolders).orElse(List.of());
+        this.outputFolders = SourceUse.of(survey).map(SourceUse::outputFolders).orElse(List.of());
     }
 
     List<Range> ranges() throws IOException {
@@ -175,7 +174,8 @@ final class WholeFilesSurvey {
         }
         for (Candidate each : candidates) {
             if (each.file().name().endsWith(".jsonl") || each.file().name().endsWith(".parquet")) {
-                throw new StreamException("the stream writes into the folder that it reads, so " + each.file().url()
+                throw new StreamException("the stream writes into the folder that it reads, so "
+                        + each.file().url()
                         + " may be its own output; write into a subfolder, or select the input with matching(...)");
             }
         }

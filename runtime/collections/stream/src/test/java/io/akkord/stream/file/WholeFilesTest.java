@@ -106,7 +106,9 @@ class WholeFilesTest {
         for (String name : List.of("a", "b", "c", "d")) {
             write(name, name.repeat(name.equals("d") ? 30_000 : 10_000));
         }
-        assertThat(reader.read(reader.plan())).extracting(text -> text.charAt(0)).containsExactly('a', 'b');
+        assertThat(reader.read(reader.plan()))
+                .extracting(text -> text.charAt(0))
+                .containsExactly('a', 'b');
         Files.delete(directory.resolve("c"));
         assertThat(reader.after(0)).containsExactly("d".repeat(30_000));
         assertThat(reader.losses).singleElement().asString().contains("/c ");

@@ -1,11 +1,11 @@
 package io.akkord.samples.bench.compare;
 
-import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.api.AkkordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,9 +93,9 @@ public final class PeerRun {
     }
 
     private AkkordException failed(Answer answer, String more) {
-        return new AkkordException(
-                "the peer's " + String.join(" ", answer.command()) + " ended with code " + answer.code() + more + lastMessage()
-                        + ". What it said is in " + log + "; " + peers.resolve("README.md") + " says what to install");
+        return new AkkordException("the peer's " + String.join(" ", answer.command()) + " ended with code "
+                + answer.code() + more + lastMessage() + ". What it said is in " + log + "; "
+                + peers.resolve("README.md") + " says what to install");
     }
 
     /** The value of a field in the last line that has it. */

@@ -1,40 +1,40 @@
 package io.akkord.samples.bench.inference;
 
 import io.akkord.api.AkkordException;
-import io.akkord.samples.bench.BenchOptions;
-import java.util.concurrent.Callable;
 import io.akkord.api.Durability;
-import io.akkord.cluster.cli.output.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.image.raster.ImageStep;
-import java.util.stream.IntStream;
-import io.akkord.cluster.cli.output.Json;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import io.akkord.learn.onnx.OnnxNetwork;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.akkord.samples.bench.compare.PeerOptions;
-import io.akkord.samples.bench.PhotoOptions;
-import io.akkord.samples.support.Place;
-import java.util.function.Predicate;
-import io.akkord.samples.support.RunDirectory;
-import io.akkord.samples.support.RunOptions;
 import io.akkord.api.Session;
-import java.util.Set;
 import io.akkord.api.SettingsException;
-import io.akkord.storage.StoredFile;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.samples.bench.inference.Turns.Contender;
+import io.akkord.image.Images;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.learn.vision.Decoder;
 import io.akkord.learn.vision.ImageModel;
 import io.akkord.learn.vision.Label;
-import io.akkord.learn.data.Tensor;
-import io.akkord.image.Images;
+import io.akkord.samples.bench.BenchOptions;
+import io.akkord.samples.bench.PhotoOptions;
+import io.akkord.samples.bench.compare.PeerOptions;
+import io.akkord.samples.bench.inference.Turns.Contender;
+import io.akkord.samples.support.Place;
+import io.akkord.samples.support.RunDirectory;
+import io.akkord.samples.support.RunOptions;
+import io.akkord.storage.StoredFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -92,7 +92,8 @@ public final class InferenceBenchCommand implements Callable<Integer> {
         }
         RunDirectory directory = run.directory("inference");
         terminal.say("images  " + photos.describe() + ", " + options.describe() + "   files: " + directory.path());
-        Path file = model == null ? Files.write(directory.path().resolve("model.onnx"), SeededClassifier.onnx()) : model;
+        Path file =
+                model == null ? Files.write(directory.path().resolve("model.onnx"), SeededClassifier.onnx()) : model;
         OnnxNetwork network = OnnxNetwork.load(file.toString());
         requireUsualInput(network);
         // Akkord must load ONNX Runtime before the plain loop does, because it turns the library's telemetry off.
@@ -103,8 +104,9 @@ public final class InferenceBenchCommand implements Callable<Integer> {
                 PlainLoop loop = new PlainLoop(Files.readAllBytes(file), options.cores())) {
             Session session = place.session();
             String folder = photos.prepare(session, directory).toString();
-            List<String> files =
-                    Images.in(session).list(folder).stream().map(StoredFile::url).toList();
+            List<String> files = Images.in(session).list(folder).stream()
+                    .map(StoredFile::url)
+                    .toList();
             ray = measureRay(file, files, directory);
             here = Turns.measure(
                     List.of(
@@ -119,14 +121,15 @@ public final class InferenceBenchCommand implements Callable<Integer> {
 
     private static void requireUsualInput(OnnxNetwork network) {
         List<Integer> usual = List.of(1, 3, PlainLoop.SIDE, PlainLoop.SIDE);
-        Predicate<Tensor.Spec> fits = input -> (input.type() == Tensor.Type.FLOAT || input.type() == Tensor.Type.FLOAT16)
-                && input.shape().size() == usual.size()
-                && IntStream.range(0, usual.size())
-                        .allMatch(axis -> input.shape().get(axis) < 0
-                                || input.shape().get(axis).equals(usual.get(axis)));
+        Predicate<Tensor.Spec> fits =
+                input -> (input.type() == Tensor.Type.FLOAT || input.type() == Tensor.Type.FLOAT16)
+                        && input.shape().size() == usual.size()
+                        && IntStream.range(0, usual.size())
+                                .allMatch(axis -> input.shape().get(axis) < 0
+                                        || input.shape().get(axis).equals(usual.get(axis)));
         if (!network.inputs().stream().allMatch(fits)) {
-            throw new SettingsException(
-                    "--model takes " + network.inputs() + "; give a classifier that takes floats of the shape " + usual);
+            throw new SettingsException("--model takes " + network.inputs()
+                    + "; give a classifier that takes floats of the shape " + usual);
         }
     }
 
@@ -153,12 +156,16 @@ public final class InferenceBenchCommand implements Callable<Integer> {
                 .filter(line -> line.has("labels"))
                 .findFirst()
                 .map(Measured::ofPeer)
-                .orElseThrow(() -> new AkkordException("inference.py gave no labels; see " + PeerOptions.log(directory))));
+                .orElseThrow(
+                        () -> new AkkordException("inference.py gave no labels; see " + PeerOptions.log(directory))));
     }
 
     private Json report(Measured akkord, Measured loop, Optional<Measured> ray) {
         terminal.say(String.format(
-                Locale.ROOT, "Akkord: %.0f images per second (median of %d)", akkord.imagesPerSecond(), options.runs()));
+                Locale.ROOT,
+                "Akkord: %.0f images per second (median of %d)",
+                akkord.imagesPerSecond(),
+                options.runs()));
         Json outcome = Json.object()
                 .put("benchmark", "inference")
                 .put("images", akkord.labels().size())

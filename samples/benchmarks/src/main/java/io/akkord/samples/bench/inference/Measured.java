@@ -38,8 +38,8 @@ record Measured(String system, List<Double> seconds, List<Integer> labels) {
      */
     double requireAgreement(Measured other) {
         if (other.labels.size() != labels.size()) {
-            throw new AkkordException(
-                    system + " gave " + labels.size() + " labels, but " + other.system + " gave " + other.labels.size());
+            throw new AkkordException(system + " gave " + labels.size() + " labels, but " + other.system + " gave "
+                    + other.labels.size());
         }
         long equal = IntStream.range(0, labels.size())
                 .filter(at -> labels.get(at).equals(other.labels.get(at)))

@@ -57,7 +57,8 @@ final class PlainLoop implements AutoCloseable {
             session = environment.createSession(network, options);
         }
         inputName = session.getInputNames().iterator().next();
-        inputType = ((TensorInfo) session.getInputInfo().values().iterator().next().getInfo()).type;
+        inputType =
+                ((TensorInfo) session.getInputInfo().values().iterator().next().getInfo()).type;
         this.threads = threads;
         pool = Executors.newFixedThreadPool(threads);
     }

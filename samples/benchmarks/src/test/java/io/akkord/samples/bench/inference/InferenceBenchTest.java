@@ -57,6 +57,7 @@ class InferenceBenchTest {
     private int run(String... more) {
         Stream<String> usual = Stream.of("--images=6", "--runs=1", "--warm-seconds=0", "--json", "--runs-in=" + folder);
         return terminal.run(
-                InferenceBenchCommand::new, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+                InferenceBenchCommand::new,
+                Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
     }
 }

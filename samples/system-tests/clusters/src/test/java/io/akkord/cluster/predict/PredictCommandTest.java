@@ -1,8 +1,5 @@
 package io.akkord.cluster.predict;
 
-import java.util.function.Function;
-import io.akkord.image.Image;
-import io.akkord.image.raster.Raster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +14,9 @@ import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.terminal.TestTerminal;
+import io.akkord.image.Image;
 import io.akkord.image.feature.Feature;
+import io.akkord.image.raster.Raster;
 import io.akkord.learn.Datasets;
 import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -249,20 +249,24 @@ class PredictCommandTest {
         Image.of("", new Raster(1, 1, 3, new byte[] {-1, 9, 0})).write(photos + "/red.jpg");
         Files.writeString(photos.resolve("z.jpg"), "");
         String[] common = {network, photos.toString(), "--preprocessing=plain", "--skip-damaged", "--csv"};
-        Function<String, List<String>> run = flags -> predict(
-                        Stream.concat(Stream.of(common), Stream.of(flags.split("\\|"))).toArray(String[]::new))
-                .stream()
-                .map(line -> line.replace(photos + "/", "").replaceAll("\\.\\d+|\"?the image.*", ""))
-                .toList();
+        Function<String, List<String>> run = flags ->
+                predict(Stream.concat(Stream.of(common), Stream.of(flags.split("\\|")))
+                                .toArray(String[]::new))
+                        .stream()
+                        .map(line -> line.replace(photos + "/", "").replaceAll("\\.\\d+|\"?the image.*", ""))
+                        .toList();
 
         assertThat(run.apply("--top=1|--classes=r,g,b"))
                 .containsExactly("file,rank,label,score,error", "red.jpg,1,r,0,", "sky/blue.png,1,b,0,", "z.jpg,,,,");
-        assertThat(run.apply("--segment|--layer=" + map + "|--draw=" + allowed + "/drawn|--masks=" + allowed + "/masks"))
+        assertThat(run.apply(
+                        "--segment|--layer=" + map + "|--draw=" + allowed + "/drawn|--masks=" + allowed + "/masks"))
                 .containsExactly("file,label,pixels,share,error", "red.jpg,0,1,1,", "sky/blue.png,2,1,1,", "z.jpg,,,,");
         assertThat(allowed.resolve("drawn/sky/blue.png.jpg")).exists();
-        assertThat(Image.read(allowed + "/masks/sky/blue.png").raster().pixels()).containsExactly(2);
+        assertThat(Image.read(allowed + "/masks/sky/blue.png").raster().pixels())
+                .containsExactly(2);
         assertThat(run.apply("--gallery=" + photos + "/sky")).contains("red.jpg,1,blue.png,0,");
         assertThatThrownBy(() -> run.apply("--detect=ssd")).hasMessageContaining("not an SSD detector");
-        assertThatThrownBy(() -> run.apply("--draw=" + photos + "/drawn")).hasMessageContaining("lies among the images");
+        assertThatThrownBy(() -> run.apply("--draw=" + photos + "/drawn"))
+                .hasMessageContaining("lies among the images");
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.cluster.console.page;
 
-import java.util.Optional;
 import io.akkord.cluster.cli.output.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

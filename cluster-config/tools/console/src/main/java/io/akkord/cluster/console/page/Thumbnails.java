@@ -2,20 +2,20 @@ package io.akkord.cluster.console.page;
 
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
-import java.nio.file.attribute.FileTime;
 import java.io.IOException;
-import javax.imageio.ImageIO;
-import javax.imageio.stream.ImageInputStream;
-import javax.imageio.ImageReadParam;
-import javax.imageio.ImageReader;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import javax.imageio.stream.MemoryCacheImageOutputStream;
 import java.util.Optional;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReadParam;
+import javax.imageio.ImageReader;
 import javax.imageio.stream.FileImageInputStream;
+import javax.imageio.stream.ImageInputStream;
 import javax.imageio.stream.ImageOutputStream;
-import java.nio.file.Path;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /** Makes small copies of photos, and remembers the latest, because a page asks for the same ones again. This class is thread-safe. */
 final class Thumbnails {

@@ -1,18 +1,19 @@
 package io.akkord.cluster.console.page;
 
-import java.util.Base64;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.cluster.cli.output.Json;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
-import java.nio.file.Files;
 import java.io.IOException;
-import javax.imageio.ImageIO;
-import io.akkord.cluster.cli.output.Json;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.io.TempDir;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 
 class GalleryTest {
 
@@ -27,7 +28,8 @@ class GalleryTest {
 
         assertThat(shown).singleElement().asString().contains("photo.png", "data:image/jpeg;base64,");
         String data = shown.get(0).toString().replaceFirst("(?s).*base64,", "").replaceFirst("(?s)\".*", "");
-        BufferedImage thumbnail = ImageIO.read(new ByteArrayInputStream(Base64.getDecoder().decode(data)));
+        BufferedImage thumbnail =
+                ImageIO.read(new ByteArrayInputStream(Base64.getDecoder().decode(data)));
         assertThat(List.of(thumbnail.getWidth(), thumbnail.getHeight())).containsExactly(480, 120);
     }
 }

@@ -1,7 +1,8 @@
 package io.akkord.learn.internal.image;
 
-import java.util.stream.IntStream;
 import io.akkord.image.raster.Raster;
+import java.util.stream.IntStream;
+
 /**
  * Resizes the shorter side of an image and crops its centre, with the geometry and the filter of torchvision's {@code Resize} and
  * {@code CenterCrop}. The filter is a triangle that widens as the image shrinks. The steps of the image library have no such filter,

@@ -1,18 +1,19 @@
 package io.akkord.learn.internal.image;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.Image;
 import io.akkord.image.ImageBag;
-import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.image.internal.EncodedImage;
+import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.Pixels;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import io.akkord.image.kernel.Picture;
-import io.akkord.learn.data.Pixels;
-import io.akkord.image.raster.Raster;
 import java.util.function.UnaryOperator;
+
 /**
  * An image that has been stretched, cropped or letterboxed to the size of a model. Training, prediction and networks all
  * get their pixels from here.
@@ -30,7 +31,8 @@ public record FittedImage(Raster raster, Placement placement) {
         EncodedImage encoded = new EncodedImage(image.name(), image.bytes());
         Placement placement = preprocessing
                 .map(input -> Placement.of(encoded.width(), encoded.height(), input))
-                .orElseGet(() -> new Placement(encoded.width(), encoded.height(), 0, 0, pixels.width(), pixels.height()));
+                .orElseGet(
+                        () -> new Placement(encoded.width(), encoded.height(), 0, 0, pixels.width(), pixels.height()));
         boolean keepsDepth = pixels.imageBits().isEmpty();
         // The releases that kept only 8 bits decoded at full size, and refused images above this limit.
         int reduction = encoded.pixels() > (keepsDepth ? EncodedImage.LARGE_PIXELS : ImageBag.MOST_PIXELS)
@@ -58,7 +60,10 @@ public record FittedImage(Raster raster, Placement placement) {
             return new FittedImage(CentreCrop.of(raster, placement, pixels.width(), pixels.height()), placement);
         }
         return new FittedImage(
-                letterbox.map(padding -> padded(raster, placement, pixels, padding.level())).orElse(raster), placement);
+                letterbox
+                        .map(padding -> padded(raster, placement, pixels, padding.level()))
+                        .orElse(raster),
+                placement);
     }
 
     /** A level of 8 bits becomes one of 16 bits by repeating its byte. */

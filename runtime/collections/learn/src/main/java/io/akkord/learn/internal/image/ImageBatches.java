@@ -1,17 +1,18 @@
 package io.akkord.learn.internal.image;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import io.akkord.bag.flow.Feed;
-import java.util.function.Function;
 import io.akkord.image.Image;
-import io.akkord.image.raster.ImageException;
-import java.util.Iterator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;
+import io.akkord.image.raster.ImageException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** Feeds images to a model in batches, and keeps a place for each damaged image among the results. */
 public final class ImageBatches {
 
@@ -36,8 +37,9 @@ public final class ImageBatches {
                 for (int whole = 0; whole < size && images.hasNext(); ) {
                     Processed<P> prepared = images.next().process(prepare);
                     if (prepared.isDamaged() && onDamage == OnDamage.FAIL) {
-                        throw new ImageException(prepared.damage()
-                                + "; to get a result with the error instead, use onDamage(OnDamage.SKIP) or --skip-damaged");
+                        throw new ImageException(
+                                prepared.damage()
+                                        + "; to get a result with the error instead, use onDamage(OnDamage.SKIP) or --skip-damaged");
                     }
                     whole += prepared.isDamaged() ? 0 : 1;
                     batch.add(prepared);
@@ -49,8 +51,10 @@ public final class ImageBatches {
     }
 
     private static <P, T> List<Processed<T>> results(List<Processed<P>> batch, Function<List<P>, List<T>> run) {
-        List<P> whole = batch.stream().map(Processed::value).filter(Objects::nonNull).toList();
-        Iterator<T> results = whole.isEmpty() ? Collections.emptyIterator() : run.apply(whole).iterator();
+        List<P> whole =
+                batch.stream().map(Processed::value).filter(Objects::nonNull).toList();
+        Iterator<T> results =
+                whole.isEmpty() ? Collections.emptyIterator() : run.apply(whole).iterator();
         List<Processed<T>> all = new ArrayList<>();
         for (Processed<P> each : batch) {
             all.add(new Processed<>(each.name(), each.isDamaged() ? null : results.next(), each.damage()));

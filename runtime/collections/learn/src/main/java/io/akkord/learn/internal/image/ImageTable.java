@@ -1,22 +1,22 @@
 package io.akkord.learn.internal.image;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import io.akkord.table.schema.Column;
-import java.util.function.Function;
-import io.akkord.table.value.GivenRows;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.akkord.api.Task;
 import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;
-import java.sql.SQLException;
-import java.util.stream.Stream;
 import io.akkord.table.Table;
-import io.akkord.table.source.TableFacts;
 import io.akkord.table.Tables;
-import io.akkord.api.Task;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.schema.Column;
+import io.akkord.table.source.TableFacts;
+import io.akkord.table.value.GivenRows;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the results of images into rows that begin with the file. If damaged images are skipped, the error comes last. */
 public record ImageTable(List<Column> columns, OnDamage onDamage) {

@@ -1,6 +1,7 @@
 package io.akkord.learn.internal.image;
 
 import io.akkord.learn.data.ImagePreprocessing;
+
 /**
  * Says where an image lies in the input of a network. A cropped image begins at a negative position.
  *
@@ -25,7 +26,9 @@ public record Placement(int imageWidth, int imageHeight, long left, long top, lo
             width = Math.max(1, (long) Math.rint(imageWidth * scale));
             height = Math.max(1, (long) Math.rint(imageHeight * scale));
         }
-        boolean isCentred = input.letterbox().filter(ImagePreprocessing.Letterbox::isCentred).isPresent();
+        boolean isCentred = input.letterbox()
+                .filter(ImagePreprocessing.Letterbox::isCentred)
+                .isPresent();
         long left = isCentred ? (input.width() - width) / 2 : 0;
         long top = isCentred ? (input.height() - height) / 2 : 0;
         return new Placement(imageWidth, imageHeight, left, top, width, height);

@@ -1,8 +1,9 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.ImagePreprocessing;
-import java.util.Locale;
 import io.akkord.learn.onnx.format.OnnxFile;
+import java.util.Locale;
+
 /**
  * What a file says about its pixels, in the metadata that the ONNX specification defines for images.
  *
@@ -19,7 +20,8 @@ public record DeclaredPixels(String format, String range) {
 
     /** Adds what the user has left open. A normalization implies its own range, so the declared one is not added to it. */
     public ImagePreprocessing complete(ImagePreprocessing given) {
-        boolean isBgr = given.channelOrder().isEmpty() && format.toLowerCase(Locale.ROOT).startsWith("bgr");
+        boolean isBgr = given.channelOrder().isEmpty()
+                && format.toLowerCase(Locale.ROOT).startsWith("bgr");
         ImagePreprocessing ordered = isBgr ? given.withChannelOrder(ImagePreprocessing.ChannelOrder.BGR) : given;
         if (given.range().isPresent() || ImageInput.normalises(given)) {
             return ordered;

@@ -1,25 +1,26 @@
 package io.akkord.learn.onnx.internal;
 
-import java.util.Arrays;
-import java.nio.ByteOrder;
-import java.lang.invoke.MethodHandles;
-import java.util.stream.Stream;
-import java.lang.invoke.VarHandle;
 import io.akkord.image.raster.Raster;
-import io.akkord.learn.data.Tensor;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Tensor;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns rows of {@link Pixels}, or rasters, into what the input of a pretrained network takes. */
 public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type type, ImagePreprocessing preprocessing) {
 
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
-    private static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
+    private static final VarHandle SHORTS =
+            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
 
     /** @param axes those that the file declares for one row, with -1 for an open one */
     public static ImageInput of(List<Integer> axes, Tensor.Type type, ImagePreprocessing wanted) {
@@ -29,8 +30,11 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type typ
                             + ", which are not images; give a model with 1 or 3 channels before or after the height and the width");
         }
         boolean isLast = !isChannels(axes.get(0));
-        ImageInput input =
-                new ImageInput(new Pixels(axes.get(isLast ? 2 : 0), wanted.height(), wanted.width()), isLast, type, withRangeOf(type, wanted));
+        ImageInput input = new ImageInput(
+                new Pixels(axes.get(isLast ? 2 : 0), wanted.height(), wanted.width()),
+                isLast,
+                type,
+                withRangeOf(type, wanted));
         if (IntStream.range(0, axes.size())
                 .anyMatch(i ->
                         axes.get(i) > 0 && !axes.get(i).equals(input.shape().get(i)))) {
@@ -148,7 +152,8 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type typ
                 fill(images.get(Math.min(i, images.size() - 1)), colour, all, i * width, size);
             }
         }
-        return new Tensor(type, Stream.concat(Stream.of(length), shape().stream()).toList(), all, List.of());
+        return new Tensor(
+                type, Stream.concat(Stream.of(length), shape().stream()).toList(), all, List.of());
     }
 
     /** Each level is converted once, and its bytes are then copied to the pixels that have it. */

@@ -1,6 +1,5 @@
 package io.akkord.learn.onnx.internal;
 
-import java.util.Arrays;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -13,6 +12,7 @@ import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.onnx.format.OnnxCheck;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**

@@ -1,31 +1,31 @@
 package io.akkord.learn.onnx.internal;
 
+import ai.onnxruntime.NodeInfo;
+import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OnnxValue;
-import java.nio.ByteBuffer;
-import java.util.concurrent.CancellationException;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.HashMap;
-import java.util.stream.IntStream;
+import ai.onnxruntime.OrtException;
+import ai.onnxruntime.OrtSession;
+import ai.onnxruntime.TensorInfo;
+import com.sun.jna.Platform;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.onnx.format.OnnxEdits;
+import io.akkord.learn.onnx.format.OnnxFile;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import ai.onnxruntime.NodeInfo;
 import java.util.Objects;
-import io.akkord.learn.onnx.format.OnnxEdits;
-import io.akkord.learn.onnx.format.OnnxFile;
-import ai.onnxruntime.OnnxTensor;
-import ai.onnxruntime.OrtException;
-import ai.onnxruntime.OrtSession;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Stream;
-import io.akkord.learn.data.Tensor;
-import ai.onnxruntime.TensorInfo;
 import java.util.TreeSet;
-import com.sun.jna.Platform;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A file in ONNX Runtime, with what is known of it. It does not keep the file's bytes. This class is thread-safe. */
 public final class LoadedNetwork implements LoadedNetworks.Resource {
@@ -118,7 +118,8 @@ public final class LoadedNetwork implements LoadedNetworks.Resource {
             throw new CancellationException("the prediction was interrupted");
         }
         Map<String, Tensor> fitting = fitted(given);
-        ByteBuffer memory = memory(fitting.values().stream().mapToLong(LoadedNetwork::room).sum());
+        ByteBuffer memory =
+                memory(fitting.values().stream().mapToLong(LoadedNetwork::room).sum());
         Map<String, OnnxTensor> tensors = new HashMap<>();
         try {
             int offset = 0;
@@ -163,7 +164,8 @@ public final class LoadedNetwork implements LoadedNetworks.Resource {
     private static boolean fits(List<Integer> shape, List<Integer> declared) {
         return shape.size() == declared.size()
                 && IntStream.range(0, shape.size())
-                        .allMatch(axis -> declared.get(axis) < 0 || declared.get(axis).equals(shape.get(axis)));
+                        .allMatch(axis ->
+                                declared.get(axis) < 0 || declared.get(axis).equals(shape.get(axis)));
     }
 
     private static long room(Tensor tensor) {

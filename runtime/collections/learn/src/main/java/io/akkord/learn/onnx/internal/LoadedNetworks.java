@@ -1,12 +1,13 @@
 package io.akkord.learn.onnx.internal;
 
-import java.util.concurrent.Executor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the networks that a worker uses loaded, each once for all its threads. A network is closed when nobody has used it
  * for a while, when too many others are idle too, or when the worker stops. This class is thread-safe.

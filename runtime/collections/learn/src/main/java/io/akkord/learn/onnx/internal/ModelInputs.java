@@ -1,11 +1,11 @@
 package io.akkord.learn.onnx.internal;
 
-import io.akkord.learn.data.Tensor;
 import ai.onnxruntime.NodeInfo;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Tensor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

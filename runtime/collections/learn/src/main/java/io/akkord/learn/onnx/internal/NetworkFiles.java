@@ -1,10 +1,11 @@
 package io.akkord.learn.onnx.internal;
 
-import io.akkord.learn.fitting.Digests;
+import io.akkord.api.internal.Redaction;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.onnx.format.OnnxCheck;
 import io.akkord.learn.onnx.format.OnnxFile;
-import io.akkord.api.internal.Redaction;
+
 /** Opens the networks that graphs refer to by the hash of their file. */
 public final class NetworkFiles {
 

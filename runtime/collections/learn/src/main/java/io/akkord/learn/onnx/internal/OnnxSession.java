@@ -1,28 +1,28 @@
 package io.akkord.learn.onnx.internal;
 
+import ai.onnxruntime.NodeInfo;
+import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OnnxValue;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.learn.fitting.Digests;
-import java.util.stream.DoubleStream;
-import java.util.HashMap;
+import ai.onnxruntime.OrtException;
+import ai.onnxruntime.TensorInfo;
+import io.akkord.api.TaskEnvironment;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Tensor;
+import io.akkord.learn.fitting.Digests;
+import io.akkord.learn.onnx.format.OnnxFile;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import ai.onnxruntime.NodeInfo;
-import io.akkord.learn.onnx.format.OnnxFile;
-import ai.onnxruntime.OnnxTensor;
 import java.util.Optional;
-import ai.onnxruntime.OrtException;
-import java.util.function.Supplier;
-import io.akkord.api.TaskEnvironment;
-import io.akkord.learn.data.Tensor;
-import ai.onnxruntime.TensorInfo;
-import java.util.concurrent.TimeUnit;
 import java.util.WeakHashMap;
-import io.akkord.learn.data.Rows;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.DoubleStream;
 
 /** One use of a network that the worker has loaded. Closing it leaves the network loaded for the next use. */
 public final class OnnxSession implements AutoCloseable {
@@ -33,7 +33,8 @@ public final class OnnxSession implements AutoCloseable {
 
     private record Shared(LoadedNetworks<LoadedNetwork> networks) implements AutoCloseable {
         Shared() {
-            this(new LoadedNetworks<>(CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)));
+            this(new LoadedNetworks<>(
+                    CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)));
         }
 
         @Override

@@ -1,17 +1,17 @@
 package io.akkord.learn.onnx.internal;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import ai.onnxruntime.TensorInfo;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.onnx.format.OnnxFile;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What a file takes and gives. Immutable. */
@@ -28,7 +28,8 @@ public final class OnnxSignature {
         inputs = session.inputs(images);
         requireOneResultPerRow(inputs, outputs);
         scores = ofKind(outputs, true)
-                .flatMap(output -> ScoreOutput.of(file, output.getKey(), output.getValue(), inputs.fixedRows()).stream())
+                .flatMap(
+                        output -> ScoreOutput.of(file, output.getKey(), output.getValue(), inputs.fixedRows()).stream())
                 .findFirst();
         List<String> scored = scores.map(ScoreOutput::columns).orElse(List.of());
         label = ofKind(outputs, false)
@@ -53,9 +54,11 @@ public final class OnnxSignature {
      * has one axis of classes in its first output, and no list of boxes among the others.
      */
     private static void requireOneResultPerRow(ModelInputs inputs, Map<String, TensorInfo> outputs) {
-        List<long[]> shapes =
-                ofKind(outputs, true).map(output -> output.getValue().getShape()).toList();
-        if (shapes.isEmpty() || inputs.all().stream().allMatch(input -> input.shape().size() < 2)) {
+        List<long[]> shapes = ofKind(outputs, true)
+                .map(output -> output.getValue().getShape())
+                .toList();
+        if (shapes.isEmpty()
+                || inputs.all().stream().allMatch(input -> input.shape().size() < 2)) {
             return;
         }
         long[] first = shapes.get(0);
@@ -64,7 +67,8 @@ public final class OnnxSignature {
         if (axes > 1 || (shapes.size() > 1 && listsBoxes)) {
             throw new LearnException("the ONNX model is not a classifier or a regressor, because it gives "
                     + outputs.entrySet().stream()
-                            .map(output -> output.getKey() + Arrays.toString(output.getValue().getShape()))
+                            .map(output -> output.getKey()
+                                    + Arrays.toString(output.getValue().getShape()))
                             .collect(Collectors.joining(", "))
                     + "; run it with OnnxNetwork and ImageModel, or with akkord predict --detect or --segment");
         }

@@ -1,23 +1,23 @@
 package io.akkord.learn.onnx.internal;
 
-import ai.onnxruntime.OnnxValue;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.stream.IntStream;
-import io.akkord.learn.data.LearnException;
-import java.util.List;
-import java.util.stream.LongStream;
 import ai.onnxruntime.NodeInfo;
 import ai.onnxruntime.OnnxJavaType;
 import ai.onnxruntime.OnnxTensor;
-import java.util.Optional;
+import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtException;
-import java.util.stream.Stream;
-import io.akkord.learn.data.Tensor;
 import ai.onnxruntime.TensorInfo;
 import ai.onnxruntime.TensorInfo.OnnxTensorType;
 import ai.onnxruntime.ValueInfo;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Tensor;
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Converts between Akkord's tensors and those of ONNX Runtime. */
 final class OrtTensors {
@@ -56,11 +56,15 @@ final class OrtTensors {
     static OnnxTensor of(Tensor tensor, ByteBuffer memory) throws OrtException {
         long[] shape = tensor.shape().stream().mapToLong(length -> length).toArray();
         if (tensor.type() == Tensor.Type.STRING) {
-            return OnnxTensor.createTensor(OnnxRuntime.environment(), tensor.strings().toArray(String[]::new), shape);
+            return OnnxTensor.createTensor(
+                    OnnxRuntime.environment(), tensor.strings().toArray(String[]::new), shape);
         }
         memory.order(ByteOrder.nativeOrder()).put(tensor.bytes()).flip();
         return OnnxTensor.createTensor(
-                OnnxRuntime.environment(), memory, shape, OnnxJavaType.valueOf(tensor.type().name()));
+                OnnxRuntime.environment(),
+                memory,
+                shape,
+                OnnxJavaType.valueOf(tensor.type().name()));
     }
 
     static Tensor read(String name, OnnxValue value) throws OrtException {
@@ -71,7 +75,11 @@ final class OrtTensors {
             return new Tensor(type, shapeOf(info), new byte[0], List.of());
         }
         if (type == Tensor.Type.STRING) {
-            return new Tensor(type, shapeOf(info), new byte[0], elements(tensor.getValue()).toList());
+            return new Tensor(
+                    type,
+                    shapeOf(info),
+                    new byte[0],
+                    elements(tensor.getValue()).toList());
         }
         ByteBuffer copy = tensor.getByteBuffer();
         byte[] bytes = new byte[copy.remaining()];
@@ -85,8 +93,8 @@ final class OrtTensors {
         for (int at = 0; at < bytes.length / size; at++) {
             System.arraycopy(bytes, at * size, wide, at * Long.BYTES, size);
             if (wide[(at + 1) * Long.BYTES - 1] < 0) {
-                throw new LearnException(
-                        "\"" + name + "\" of the ONNX model has an integer of more than 63 bits; choose another output");
+                throw new LearnException("\"" + name
+                        + "\" of the ONNX model has an integer of more than 63 bits; choose another output");
             }
         }
         return wide;

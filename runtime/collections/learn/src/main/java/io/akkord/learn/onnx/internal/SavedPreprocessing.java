@@ -1,12 +1,13 @@
 package io.akkord.learn.onnx.internal;
 
-import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.image.raster.ImageStep;
-import java.util.List;
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** The form of {@link ImagePreprocessing} in a saved model. Each later option is a setting of its own, written only if it is set. */
 public record SavedPreprocessing(int width, int height, int shorterSide, List<Double> means, List<Double> deviations) {
 

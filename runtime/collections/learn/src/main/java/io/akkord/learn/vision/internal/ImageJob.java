@@ -1,24 +1,24 @@
 package io.akkord.learn.vision.internal;
 
-import java.util.ArrayList;
-import io.akkord.bag.Bag;
-import io.akkord.table.schema.Column;
-import java.io.IOException;
-import io.akkord.image.Image;
-import io.akkord.learn.vision.ImageModel;
-import io.akkord.learn.internal.image.ImageTable;
-import java.util.Iterator;
-import java.util.List;
-import io.akkord.image.raster.Mask;
-import io.akkord.image.OnDamage;
 import io.akkord.api.Operation1;
+import io.akkord.api.Task;
+import io.akkord.bag.Bag;
+import io.akkord.image.Image;
+import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;
+import io.akkord.image.raster.Mask;
+import io.akkord.learn.internal.image.ImageTable;
+import io.akkord.learn.vision.ImageModel;
 import io.akkord.storage.Storage;
-import java.util.stream.Stream;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
-import io.akkord.api.Task;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.schema.Column;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Predicts the images of a partition and returns their rows. Each image is drawn as soon as its result is known.

@@ -1,19 +1,19 @@
 package io.akkord.learn.vision.internal;
 
-import java.util.ArrayList;
+import io.akkord.image.Image;
 import io.akkord.image.raster.Box;
-import java.util.Collections;
+import io.akkord.image.raster.Mask;
 import io.akkord.learn.vision.Decoder;
 import io.akkord.learn.vision.Gallery;
-import io.akkord.image.Image;
-import java.util.stream.IntStream;
 import io.akkord.learn.vision.Label;
+import io.akkord.table.schema.Column;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import io.akkord.image.raster.Mask;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.akkord.table.schema.Column;
 
 /** Says how the result for one image becomes flat rows, and how it is drawn. */
 public sealed interface Report<T> {
@@ -28,7 +28,8 @@ public sealed interface Report<T> {
 
     private static List<List<?>> ranked(List<Label> labels) {
         return IntStream.range(0, labels.size())
-                .<List<?>>mapToObj(i -> List.of(i + 1, labels.get(i).name(), labels.get(i).score()))
+                .<List<?>>mapToObj(
+                        i -> List.of(i + 1, labels.get(i).name(), labels.get(i).score()))
                 .toList();
     }
 
