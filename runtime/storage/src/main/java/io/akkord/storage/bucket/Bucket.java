@@ -20,10 +20,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.opendal.AsyncOperator;
 import org.apache.opendal.ListOptions;
 import org.apache.opendal.Metadata;
@@ -44,12 +46,15 @@ final class Bucket {
     /** None is closed when its credentials expire, because a request that timed out may still use its native memory. */
     private static final Map<Service, Operators> OPEN = new ConcurrentHashMap<>();
 
-    /** Only the blocking one writes by parts, and only it can repeat a single part. */
-    private record Operators(AsyncOperator plain, Operator forParts) {
+    /**
+     * Both operators block, because OpenDAL's asynchronous calls never release the JNI references to their results, so
+     * everything that they read or list stays on the heap. Only the second operator repeats a request, such as one part.
+     */
+    private record Operators(Operator plain, Operator forParts) {
         static Operators of(Service service) {
-            AsyncOperator plain = AsyncOperator.of(service.kind(), service.options());
+            AsyncOperator base = AsyncOperator.of(service.kind(), service.options());
             return new Operators(
-                    plain, plain.layer(RetryLayer.builder().build()).blocking());
+                    base.blocking(), base.layer(RetryLayer.builder().build()).blocking());
         }
     }
 
@@ -130,8 +135,8 @@ final class Bucket {
                 .recursive(recursive || folder.hasEmptyName())
                 .build();
         Location root = folder.withPath("");
-        return await(
-                        operators().plain.list(asked, options),
+        return query(
+                        plain -> plain.list(asked, options),
                         new Refusal(service, folder, service.rights().list()),
                         timeout.multipliedBy(LISTING_TIMEOUTS))
                 .stream()
@@ -173,16 +178,18 @@ final class Bucket {
         return head(file.location()).equals(Optional.of(file));
     }
 
-    private byte[] readAnyVersion(Location file, long offset, int length) throws IOException {
-        return await(
-                operators().plain.read(key(file), offset, length),
+    byte[] readAnyVersion(Location file, long offset, int length) throws IOException {
+        String key = key(file);
+        return query(
+                plain -> plain.read(key, offset, length),
                 new Refusal(service, file, service.rights().read()),
                 timeFor(length));
     }
 
     void put(Location file, byte[] bytes, boolean replace) throws IOException {
         WriteOptions options = WriteOptions.builder().ifNotExists(!replace).build();
-        await(operators().plain.write(key(file), bytes, options), writing(file), timeFor(bytes.length));
+        String key = key(file);
+        change(plain -> plain.write(key, bytes, options), writing(file), timeFor(bytes.length));
     }
 
     boolean canPutIfUnchanged() throws IOException {
@@ -192,10 +199,8 @@ final class Bucket {
     void putIfUnchanged(Entry seen, byte[] bytes) throws IOException {
         WriteOptions options =
                 WriteOptions.builder().ifMatch('"' + seen.version() + '"').build();
-        await(
-                operators().plain.write(key(seen.location()), bytes, options),
-                writing(seen.location()),
-                timeFor(bytes.length));
+        String key = key(seen.location());
+        change(plain -> plain.write(key, bytes, options), writing(seen.location()), timeFor(bytes.length));
     }
 
     /** After a failure the stream is left open: it cannot be aborted, and closing would publish what it has. */
@@ -219,34 +224,49 @@ final class Bucket {
     }
 
     void copy(Entry file, Location to) throws IOException {
-        await(operators().plain.copy(key(file.location()), key(to)), writing(to), timeFor(file.size()));
+        String source = key(file.location());
+        String target = key(to);
+        change(plain -> plain.copy(source, target), writing(to), timeFor(file.size()));
     }
 
     void delete(Location file) throws IOException {
-        await(operators().plain.delete(key(file)), deleting(file), timeout);
+        String key = key(file);
+        change(plain -> plain.delete(key), deleting(file), timeout);
     }
 
     void deleteBelow(Location folder) throws IOException {
-        await(operators().plain.removeAll(key(folder) + "/"), deleting(folder), timeout.multipliedBy(LISTING_TIMEOUTS));
+        String prefix = key(folder) + "/";
+        change(plain -> plain.removeAll(prefix), deleting(folder), timeout.multipliedBy(LISTING_TIMEOUTS));
     }
 
     private Optional<Metadata> find(Location location, String key, String right) throws IOException {
         try {
-            return Optional.of(await(operators().plain.stat(key), new Refusal(service, location, right), timeout));
+            return Optional.of(query(plain -> plain.stat(key), new Refusal(service, location, right), timeout));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
 
     private <T> T aside(Location file, long bytes, Callable<T> blocking) throws IOException {
-        FutureTask<T> call = new FutureTask<>(blocking);
-        Thread thread = new Thread(call, "akkord-upload");
-        thread.setDaemon(true);
-        thread.start();
-        return await(call, writing(file), timeFor(bytes));
+        return await(blocking, writing(file), timeFor(bytes));
     }
 
-    private <T> T await(Future<T> answer, Refusal refusal, Duration limit) throws IOException {
+    private <T> T query(Function<Operator, T> call, Refusal refusal, Duration limit) throws IOException {
+        Operator plain = operators().plain;
+        return await(() -> call.apply(plain), refusal, limit);
+    }
+
+    private void change(Consumer<Operator> call, Refusal refusal, Duration limit) throws IOException {
+        Operator plain = operators().plain;
+        await(Executors.callable(() -> call.accept(plain)), refusal, limit);
+    }
+
+    /** A call that is given up keeps its thread until the server answers or the connection breaks. */
+    private <T> T await(Callable<T> blocking, Refusal refusal, Duration limit) throws IOException {
+        FutureTask<T> answer = new FutureTask<>(blocking);
+        Thread thread = new Thread(answer, "akkord-bucket-request");
+        thread.setDaemon(true);
+        thread.start();
         try {
             return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
