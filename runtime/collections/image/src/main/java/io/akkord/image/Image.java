@@ -165,13 +165,13 @@ public record Image(String name, byte[] bytes) {
         return (int) Math.max(least, Math.min(most, Math.round(value)));
     }
 
-    /** Returns a color copy on which the boxes are drawn, each with its label and score. */
+    /** Returns an 8-bit color copy on which the boxes are drawn, each with its label and score. */
     public Image withBoxes(List<Box> boxes) {
         return derived(raster -> of(name, new Overlay(raster).boxes(boxes)));
     }
 
     /**
-     * Returns a color copy in which each class of a mask is tinted, except for the first.
+     * Returns an 8-bit color copy in which each class of a mask is tinted, except for the first.
      *
      * @throws ImageException if the mask has another size
      */
@@ -179,7 +179,7 @@ public record Image(String name, byte[] bytes) {
         return derived(raster -> of(name, new Overlay(raster).mask(mask)));
     }
 
-    /** Returns a color copy with a line of text in its top left corner. */
+    /** Returns an 8-bit color copy with a line of text in its top left corner. */
     public Image withCaption(String text) {
         return derived(raster -> of(name, new Overlay(raster).caption(text)));
     }
@@ -189,7 +189,7 @@ public record Image(String name, byte[] bytes) {
      * of the function is passed on.
      *
      * <pre>{@code
-     * Bag<Processed<Integer>> levels = photos.map(photo -> photo.process(Guide::countLevels));
+     * Bag<Processed<Integer>> widths = Images.in(akkord).read("photos").map(photo -> photo.process(Image::width));
      * }</pre>
      *
      * @param function must not return null

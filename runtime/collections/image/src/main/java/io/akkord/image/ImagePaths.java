@@ -8,17 +8,21 @@ import io.akkord.storage.store.LocalAccess;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Finds the images that a path, URL or glob names. An instance serves one search. */
 final class ImagePaths {
@@ -161,19 +165,35 @@ final class ImagePaths {
     private List<String> walk(Path folder, int depth) throws IOException {
         boolean follows = scope != Scope.DIRECTORY || depth == 1;
         List<String> files = new ArrayList<>();
-        try (Stream<Path> paths =
-                follows ? Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS) : Files.walk(folder, depth)) {
-            paths.skip(1).forEach(path -> {
-                String name =
-                        LocalPath.withSlashes(path.toAbsolutePath().normalize().toString());
+        Set<FileVisitOption> options = follows ? Set.of(FileVisitOption.FOLLOW_LINKS) : Set.of();
+        Files.walkFileTree(folder, options, depth, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
                 if (Files.isRegularFile(path)) {
-                    files.add(name);
+                    files.add(nameOf(path));
                 } else if (!Files.isDirectory(path) || depth == 1) {
-                    leftOut.add(Files.isDirectory(path) ? name + "/" : name);
+                    leftOut.add(nameOf(path) + (Files.isDirectory(path) ? "/" : ""));
                 }
-            });
-        }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** The root of a disk has directories of the system, which a user cannot open. */
+            @Override
+            public FileVisitResult visitFileFailed(Path path, IOException failure) throws IOException {
+                String name = nameOf(path);
+                boolean isOfSystem = isHidden(nameOf(folder) + "/", name) || name.endsWith("/lost+found");
+                if (!(failure instanceof AccessDeniedException && isOfSystem)) {
+                    throw failure;
+                }
+                leftOut.add(name + "/");
+                return FileVisitResult.CONTINUE;
+            }
+        });
         return files;
+    }
+
+    private static String nameOf(Path path) {
+        return LocalPath.withSlashes(path.toAbsolutePath().normalize().toString());
     }
 
     private List<String> inFolder(String folder, List<String> files) {

@@ -3,6 +3,7 @@ package io.akkord.image;
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.bag.flow.Feed;
+import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
@@ -42,17 +43,17 @@ final class ImageReading {
         }
     }
 
-    /** Reads a file of an {@link ImageBag} and applies its steps. A damaged file is left as it is, to fail where it is used. */
+    /** Reads a file of an {@link ImageBag} and applies its steps. A damaged file fails where its image is used. */
     record OfPipeline(List<ImageStep> steps) implements Operation1<String, Image> {
         @Override
         public Image apply(String file) throws IOException {
             Image image = Image.read(file);
-            return steps.isEmpty()
-                    ? image
-                    : Objects.requireNonNullElse(
-                            image.process(read -> read.with(steps.toArray(ImageStep[]::new)))
-                                    .value(),
-                            image);
+            if (steps.isEmpty()) {
+                return image;
+            }
+            Processed<Image> result = image.process(read -> read.with(steps.toArray(ImageStep[]::new)));
+            return Objects.requireNonNullElseGet(
+                    result.value(), () -> new Image(image.name(), EncodedImage.failingWith(result.damage())));
         }
     }
 

@@ -15,6 +15,7 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.store.Guard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Locale;
 import java.util.function.Function;
@@ -95,12 +96,14 @@ public final class ImageTasks {
         return new Processed<>(file, run(work, file, read, end), "");
     }
 
-    /** A refusal by the worker or a server, or a server that is away, says nothing of the image, which is not skipped for that. */
+    /** Only a missing file, or a local one without read permission, is skipped. Other errors say nothing about the image. */
     private static byte[] bytes(String file) throws IOException {
         try {
             return FileNames.read(file);
         } catch (IOException e) {
-            if (e instanceof Guard.Outside || (Storage.isUrl(file) && !(e instanceof NoSuchFileException))) {
+            boolean isUnreadable =
+                    e instanceof NoSuchFileException || (e instanceof AccessDeniedException && !Storage.isUrl(file));
+            if (e instanceof Guard.Outside || !isUnreadable) {
                 throw new UncheckedIOException(
                         "the image " + FileNames.bare(file) + " cannot be fetched: " + e.getMessage(), e);
             }

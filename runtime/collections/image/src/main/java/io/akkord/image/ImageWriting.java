@@ -1,15 +1,20 @@
 package io.akkord.image;
 
 import io.akkord.api.Operation1;
+import io.akkord.api.Task;
+import io.akkord.api.internal.TaskSearch;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
 record ImageWriting(String folder, String ending, int quality, boolean overwrites)
@@ -32,6 +37,29 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
                     + NAME_ADVICE);
         }
         return new Processed<>(image.name(), OutputFiles.saved(target, encoded), "");
+    }
+
+    /** The names of the written files are not known yet, so this refuses any listed input that could be one of them. */
+    void requireApartFromInputsOf(Task<?> bag) {
+        Location output = Location.of(OutputFiles.real(folder));
+        TaskSearch.find(bag, task -> true).stream()
+                .map(Task::inputs)
+                .distinct()
+                .flatMap(List::stream)
+                .flatMap(input -> input.literalValue().stream())
+                .flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.of(value))
+                .map(value -> value instanceof StoredFile file ? file.url() : value instanceof String name ? name : "")
+                .filter(file -> file.toLowerCase(Locale.ROOT).endsWith("." + ending) && isAbsolute(file))
+                .filter(file -> output.contains(Location.of(OutputFiles.real(file))))
+                .findFirst()
+                .ifPresent(file -> {
+                    throw new IllegalArgumentException("the image " + file + " is in the output directory, where it"
+                            + " could be overwritten while it is read; write to a directory outside the input");
+                });
+    }
+
+    private static boolean isAbsolute(String file) {
+        return Storage.isUrl(file) || file.matches("(?s)([A-Za-z]:)?/.*");
     }
 
     private static boolean holds(Storage storage, String target, byte[] encoded) throws IOException {

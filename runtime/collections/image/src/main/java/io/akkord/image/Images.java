@@ -150,12 +150,14 @@ public final class Images {
      *     {@code tiff}, {@code bmp} or {@code webp}
      * @param quality the JPEG or WebP quality, from 1 to 100
      * @return the files in the order of the bag
+     * @throws IllegalArgumentException if the bag reads a file with this extension from the directory or from below it
      * @see Image#relativeTo
      */
     public List<Saved> write(Bag<Image> images, String folder, String ending, int quality) {
         OutputFiles.requireFormat(ending, quality);
-        Bag<Processed<Saved>> written =
-                images.map(new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites));
+        ImageWriting writing = new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites);
+        writing.requireApartFromInputsOf(images.tasks().count());
+        Bag<Processed<Saved>> written = images.map(writing);
         return ImageWriting.distinctFiles(
                 graph.map(written::named).orElse(written).toList());
     }

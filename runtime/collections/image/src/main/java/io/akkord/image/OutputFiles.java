@@ -99,7 +99,7 @@ final class OutputFiles {
     }
 
     /** The one name of a file that links, and disks without large and small letters, give several. */
-    private static String real(String file) {
+    static String real(String file) {
         try {
             return Storage.isUrl(file) ? file : Path.of(file).toRealPath().toString();
         } catch (IOException | InvalidPathException e) {

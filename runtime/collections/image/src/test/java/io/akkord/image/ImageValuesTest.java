@@ -110,6 +110,18 @@ class ImageValuesTest {
     }
 
     @Test
+    void anImageOfAPipelineNeverComesWithoutItsSteps() throws IOException {
+        byte[] whole = Image.of("", noise(64, 64, 3)).encode("jpg", 90);
+        Files.write(folder.resolve("cut.jpg"), Arrays.copyOf(whole, whole.length / 2));
+
+        Image cut = images.read(Images.files(folder.toString()).with(new ImageStep.Crop(0, 0, 8, 8)))
+                .toList()
+                .get(0);
+
+        assertThat(cut.process(Image::width).damage()).contains("cut.jpg", "damaged");
+    }
+
+    @Test
     void cropsAreRoundedClippedAndWrittenUnderTheirPositions() {
         Image photo = Image.of("/in/photo.jpg", noise(20, 10, 3));
         List<Box> boxes = List.of(new Box("a", 1, 2.4, 0.6, 5, 3), new Box("b", 1, 15, -4, 30, 9));
@@ -140,8 +152,11 @@ class ImageValuesTest {
                 .hasMessageContaining("exists with other content");
         assertThatThrownBy(() -> images.overwriting().write(photos, out + "3", "png"))
                 .hasMessageContaining("were both written to");
-        assertThatThrownBy(() -> images.overwriting().write(images.read(root + "/a"), root + "/a", "png"))
-                .hasMessageContaining("would be overwritten while it is read");
+        for (Bag<Image> own : List.of(relative, relative.repartition(2), images.read(Images.files(root + "/a")))) {
+            assertThatThrownBy(() -> images.overwriting().write(own, root, "png"))
+                    .hasMessageContaining("could be overwritten while it is read");
+        }
+        assertThat(images.write(relative, root, "bmp")).hasSize(2);
         assertThat(images.write(relative.map(image -> image.withName("../" + image.width())), out, "png"))
                 .allSatisfy(
                         saved -> assertThat(Path.of(saved.file()).getParent()).isEqualTo(Path.of(out)));

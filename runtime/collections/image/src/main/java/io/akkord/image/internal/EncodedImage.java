@@ -9,6 +9,8 @@ import io.akkord.image.kernel.Orientation;
 import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,8 @@ public final class EncodedImage {
     /** A reduced image keeps this multiple of the needed size, so that resizing it gives nearly the same pixels. */
     private static final int MARGIN = 2;
 
+    private static final byte[] FAILURE = "Akkord could not decode this image: ".getBytes(StandardCharsets.UTF_8);
+
     private final String name;
     private final byte[] bytes;
     private final ImageHeader header;
@@ -34,12 +38,21 @@ public final class EncodedImage {
     public EncodedImage(String name, byte[] bytes) {
         this.name = name;
         this.bytes = bytes;
+        if (Arrays.equals(bytes, 0, Math.min(bytes.length, FAILURE.length), FAILURE, 0, FAILURE.length)) {
+            throw damaged(
+                    new String(bytes, FAILURE.length, bytes.length - FAILURE.length, StandardCharsets.UTF_8), null);
+        }
         try {
             header = ImageHeader.check(name, bytes, Long.MAX_VALUE);
         } catch (ImageException e) {
             throw damaged(String.valueOf(e.getMessage()), e);
         }
         isOnItsSide = Orientation.of(new ByteInput(bytes)).isOnItsSide();
+    }
+
+    /** Returns bytes that stand in for a result that a damaged file did not give. Any use of them reports the damage. */
+    public static byte[] failingWith(String damage) {
+        return (new String(FAILURE, StandardCharsets.UTF_8) + damage).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the width of the upright image. */

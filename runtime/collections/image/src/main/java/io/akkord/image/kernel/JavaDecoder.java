@@ -18,6 +18,8 @@ import javax.imageio.stream.ImageInputStream;
 /** From an encoded image, or a part of it, to a raster, by the JDK. Pixels come as they are stored, be that upright or not. */
 public final class JavaDecoder {
 
+    private static final int STRIP_PIXELS = 16 << 20;
+
     private JavaDecoder() {}
 
     /**
@@ -40,9 +42,39 @@ public final class JavaDecoder {
         return format == ImageFormat.PNG || format == ImageFormat.TIFF;
     }
 
-    /** Returns the first image of a file, of which only one row and one column in {@code step} are kept. */
-    static Raster decode(byte[] encoded, boolean isGrey, int step, boolean keepsDepth) throws IOException {
-        return decode(new ByteInput(encoded), isGrey, new Rectangle(), step, keepsDepth);
+    /**
+     * Returns the first image of a file, with the mean of each square whose side is the reduction. The JDK can only skip
+     * pixels, which would lose fine lines, so a reduced image is decoded in strips at full size.
+     */
+    static Raster decode(byte[] encoded, ImageHeader header, int reduction, boolean keepsDepth) throws IOException {
+        if (reduction == 1) {
+            return decode(new ByteInput(encoded), header.isGrey(), new Rectangle(), keepsDepth);
+        }
+        Raster reduced = Raster.black(
+                (header.width() - 1) / reduction + 1, (header.height() - 1) / reduction + 1, header.isGrey() ? 1 : 3);
+        int rows = Math.max(1, STRIP_PIXELS / header.width() / reduction) * reduction;
+        for (int top = 0; top < header.height(); top += rows) {
+            Rectangle strip = new Rectangle(0, top, header.width(), Math.min(rows, header.height() - top));
+            average(decode(new ByteInput(encoded), header.isGrey(), strip), reduction, reduced, top / reduction);
+        }
+        return reduced;
+    }
+
+    private static void average(Raster strip, int side, Raster reduced, int firstRow) {
+        int at = firstRow * reduced.width() * reduced.channels();
+        for (int top = 0; top < strip.height(); top += side) {
+            int height = Math.min(side, strip.height() - top);
+            for (int left = 0; left < strip.width(); left += side) {
+                int width = Math.min(side, strip.width() - left);
+                for (int channel = 0; channel < reduced.channels(); channel++) {
+                    int sum = width * height / 2;
+                    for (int i = 0; i < width * height; i++) {
+                        sum += strip.sample(left + i % width, top + i / width, channel);
+                    }
+                    reduced.pixels()[at++] = (byte) (sum / (width * height));
+                }
+            }
+        }
     }
 
     /**
@@ -59,11 +91,6 @@ public final class JavaDecoder {
     /** Decodes a part, with the depth that {@link Decoding#keepsDepth} describes. */
     public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth)
             throws IOException {
-        return decode(file, isGrey, part, 1, keepsDepth);
-    }
-
-    private static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, int step, boolean keepsDepth)
-            throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
             Raster whole = new GifScreen(file).read();
@@ -76,7 +103,6 @@ public final class JavaDecoder {
             if (!part.isEmpty()) {
                 param.setSourceRegion(part);
             }
-            param.setSourceSubsampling(step, step, 0, 0);
             return reader.read(0, param);
         });
         if (image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey) {

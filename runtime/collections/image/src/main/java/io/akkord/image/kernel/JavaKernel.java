@@ -65,8 +65,7 @@ final class JavaKernel implements Kernel {
         ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
         try {
-            Raster stored =
-                    JavaDecoder.decode(encoded, header.isGrey(), decoding.reductionOf(header), decoding.keepsDepth());
+            Raster stored = JavaDecoder.decode(encoded, header, decoding.reductionOf(header), decoding.keepsDepth());
             return Orientation.upright(new JavaPicture(stored), encoded);
         } catch (UnknownFormatException e) {
             throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);

@@ -85,8 +85,18 @@ final class OpenCvKernel implements Kernel {
                 Mat buffer = new Mat(1, encoded.length, opencv_core.CV_8UC1, bytes)) {
             return opencv_imgcodecs.imdecode(buffer, flags);
         } catch (RuntimeException e) {
+            if (isLackOfMemory(e)) {
+                throw new OutOfMemoryError(
+                        "there is not enough native memory to decode " + name + ": " + e.getMessage());
+            }
             throw new ImageException("the image " + name + " is damaged: " + e.getMessage(), e);
         }
+    }
+
+    /** OpenCV reports a failed allocation like any other error, but it says nothing about the file. */
+    private static boolean isLackOfMemory(RuntimeException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("Insufficient memory") || message.contains("bad_alloc");
     }
 
     @Override

@@ -43,9 +43,22 @@ class DecodingTest {
                 Raster actual = decode(kernel, file, Long.MAX_VALUE, reduction);
                 String what = "orientation " + orientation + " by " + kernel.name();
                 assertThat(actual.toString()).as(what).isEqualTo(expected.toString());
-                // OpenCV averages each square, whereas the JDK takes its first pixel.
+                // The squares at the edges are incomplete, so their middles are elsewhere.
                 assertThat(TestImages.apart(actual, expected)).as(what).isLessThanOrEqualTo(4 + 3 * reduction / 2);
             }
+        }
+    }
+
+    @Test
+    void aReductionAveragesFineLinesInsteadOfSkippingThem() {
+        Raster lines = Raster.black(16, 16, 1);
+        for (int at = 1; at < lines.pixels().length; at += 2) {
+            lines.pixels()[at] = (byte) 200;
+        }
+        for (Kernel kernel : KERNELS) {
+            assertThat(decode(kernel, JpegFile.of(lines, 1), Long.MAX_VALUE, 8).sample(1, 1, 0))
+                    .as(kernel.name())
+                    .isBetween(97, 103);
         }
     }
 
