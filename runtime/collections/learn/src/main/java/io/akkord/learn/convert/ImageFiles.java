@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.image.Image;
 import io.akkord.image.Images;
 import io.akkord.image.Processed;
+import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.raster.ImageException;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
@@ -73,13 +74,22 @@ public final class ImageFiles {
                 skipsDamaged);
     }
 
+    /** A file that is too large to be read counts as damaged, like one that is too large to be decoded. */
+    static Image read(StoredFile file) throws IOException {
+        try {
+            return Image.read(file);
+        } catch (ImageException e) {
+            return new Image(file.url(), EncodedImage.failingWith(String.valueOf(e.getMessage())));
+        }
+    }
+
     private static Decoded examples(Function<Image, double[]> reader, List<Labelled> images, boolean skipsDamaged)
             throws IOException {
         List<double[]> rows = new ArrayList<>();
         List<String> labels = new ArrayList<>();
         List<String> damage = new ArrayList<>();
         for (Labelled image : images) {
-            Processed<double[]> row = Image.read(image.file()).process(reader);
+            Processed<double[]> row = read(image.file()).process(reader);
             if (row.value() != null) {
                 rows.add(row.value());
                 labels.add(image.label());

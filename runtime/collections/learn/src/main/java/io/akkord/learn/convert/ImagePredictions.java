@@ -30,7 +30,7 @@ public record ImagePredictions(PredictionColumns predicted, OnDamage onDamage) {
     }
 
     public Partition ofFiles(Model model, List<StoredFile> files) throws IOException, SQLException {
-        return rows(model, Feed.map(files.iterator(), Image::read));
+        return rows(model, Feed.map(files.iterator(), ImageFiles::read));
     }
 
     public Partition ofImages(Model model, List<Image> images) throws IOException, SQLException {

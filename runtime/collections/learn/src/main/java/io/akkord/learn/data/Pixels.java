@@ -1,6 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.image.Image;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
@@ -15,7 +16,11 @@ import java.util.Optional;
  * @param width the image width in pixels
  * @param imageBits the {@link Layout#imageBits()} of the model
  */
-public record Pixels(int channels, int height, int width, @Added Optional<Integer> imageBits) {
+public record Pixels(
+        int channels,
+        int height,
+        int width,
+        @Added(requires = ClusterFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
 
     private static final double WHITE = 255;
 

@@ -136,6 +136,7 @@ public record Tensor(Type type, List<Integer> shape, byte[] bytes, List<String> 
         return new Tensor(Type.STRING, IntStream.of(shape).boxed().toList(), new byte[0], values);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from allocate.
     private static Tensor of(Type type, ByteBuffer bytes, int[] shape) {
         return new Tensor(type, IntStream.of(shape).boxed().toList(), bytes.array(), List.of());
     }
@@ -220,7 +221,7 @@ public record Tensor(Type type, List<Integer> shape, byte[] bytes, List<String> 
             }
             put(other, number, to);
         }
-        return new Tensor(other, shape, to.array(), List.of());
+        return of(other, to, shape.stream().mapToInt(length -> length).toArray());
     }
 
     private double number(ByteBuffer from, int at) {

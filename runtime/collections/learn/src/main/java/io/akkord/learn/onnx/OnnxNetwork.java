@@ -29,6 +29,7 @@ import java.util.TreeMap;
  *
  * <pre>{@code
  * OnnxNetwork network = OnnxNetwork.load("version-RFB-320.onnx");
+ * float[] pixels = new float[3 * 240 * 320];
  * Map<String, Tensor> outputs = network.apply(Map.of("input", Tensor.of(pixels, 1, 3, 240, 320)));
  * float[] scores = outputs.get("scores").floats();
  * }</pre>

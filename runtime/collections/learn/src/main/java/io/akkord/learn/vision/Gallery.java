@@ -11,8 +11,10 @@ import java.util.List;
  * streams can capture it.
  *
  * <pre>{@code
+ * ImageModel<float[]> embedder = ImageModel.of(
+ *         OnnxNetwork.load("face.onnx"), ImagePreprocessing.stretched(112, 112), Decoder.embedding());
  * Gallery gallery = Gallery.of(embedder.predict(Images.in(akkord).read("known")).toList());
- * Label best = gallery.nearest(embedder.apply(photo), 1).get(0);
+ * Label best = gallery.nearest(embedder.apply(Image.read("query.jpg")), 1).get(0);
  * }</pre>
  */
 public final class Gallery {

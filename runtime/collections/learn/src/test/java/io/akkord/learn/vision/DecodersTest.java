@@ -131,7 +131,8 @@ class DecodersTest {
     }
 
     private static void assertRefused(String network, int side, Decoder<?> decoder, String reason) {
-        assertThatThrownBy(() -> ImageModel.of(Networks.load(network), stretched(side, side), decoder))
+        OnnxNetwork loaded = Networks.load(network);
+        assertThatThrownBy(() -> ImageModel.of(loaded, stretched(side, side), decoder))
                 .hasMessageContaining(reason);
     }
 

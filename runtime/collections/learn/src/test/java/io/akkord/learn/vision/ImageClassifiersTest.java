@@ -67,7 +67,8 @@ class ImageClassifiersTest {
     @Test
     void aDetectorOrASegmentationNetworkIsRefusedAsAClassifier() {
         for (String name : List.of("ssd", "yolov5", "yolov8", "yunet", "first", "blue")) {
-            assertThatThrownBy(() -> Models.load(Networks.file(name)), "%s", name)
+            String file = Networks.file(name);
+            assertThatThrownBy(() -> Models.load(file), "%s", name)
                     .hasMessageContainingAll("is not a classifier", "ImageModel");
         }
     }

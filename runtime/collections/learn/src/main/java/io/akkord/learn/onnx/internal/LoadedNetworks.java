@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadedNetworks<N extends LoadedNetworks.Resource> implements AutoCloseable {
 
-    private static final int MOST_IDLE = 4;
+    /** A function that applies several networks in turn leaves all but one idle, and must not load them again. */
+    static final int MOST_IDLE = 16;
 
     /** Something that holds native memory. */
     interface Resource {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
@@ -45,6 +46,7 @@ public final class OnnxSession implements AutoCloseable {
 
     private final LoadedNetworks<LoadedNetwork> networks;
     private final LoadedNetworks.Entry<LoadedNetwork> entry;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     OnnxSession(OnnxFile file) {
         this(digestOf(file.bytes()), () -> file);
@@ -117,6 +119,8 @@ public final class OnnxSession implements AutoCloseable {
 
     @Override
     public void close() {
-        networks.release(entry);
+        if (!isClosed.getAndSet(true)) {
+            networks.release(entry);
+        }
     }
 }

@@ -12,7 +12,6 @@ import io.akkord.learn.vision.ImageModel;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
-import io.akkord.table.engine.Partition;
 import io.akkord.table.schema.Column;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -81,10 +80,5 @@ public record ImageJob<T>(ImageModel<T> model, Report<T> report, String root, St
     private String target(String folder, Image image, String ending) {
         String name = image.relativeTo(root).name();
         return Storage.resolve(folder, name.matches("(?s)(.*/)?[^./]+\\" + ending) ? name : name + ending);
-    }
-
-    /** Lets a graph end with a small result once its rows are stored. */
-    public static boolean isStored(Partition rows) {
-        return true;
     }
 }

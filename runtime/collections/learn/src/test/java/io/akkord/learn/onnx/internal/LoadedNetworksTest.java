@@ -40,7 +40,7 @@ class LoadedNetworksTest {
         networks.release(acquire("a"));
         LoadedNetworks.Entry<LoadedNetworks.Resource> used = acquire("a");
         timers.remove().run();
-        IntStream.range(0, 5).forEach(i -> networks.release(acquire("idle" + i)));
+        IntStream.rangeClosed(0, LoadedNetworks.MOST_IDLE).forEach(i -> networks.release(acquire("idle" + i)));
         assertThat(events).filteredOn(event -> event.startsWith("close")).containsExactly("close idle0");
 
         networks.close();
