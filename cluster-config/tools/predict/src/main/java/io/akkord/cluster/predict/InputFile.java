@@ -51,7 +51,9 @@ record InputFile(String text) {
 
     /** Returns whether files that are written to a directory could be taken for input, or replace it. */
     boolean mayContain(String directory) throws IOException {
-        return Storage.unguarded().find(text).isEmpty() && Location.of(folder()).contains(Location.of(directory));
+        Location images = Location.of(folder());
+        Location written = Location.of(directory);
+        return images.contains(written) && (Storage.unguarded().find(text).isEmpty() || written.contains(images));
     }
 
     private boolean isFolder() throws IOException {

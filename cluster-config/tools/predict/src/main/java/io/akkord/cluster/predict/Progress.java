@@ -8,7 +8,6 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.cli.output.ProgressBar;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.learn.internal.image.ImageTable;
-import io.akkord.learn.vision.internal.ImageJob;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Partition;
@@ -36,11 +35,14 @@ final class Progress implements AutoCloseable {
     static Progress computing(Session session, Table table, Terminal terminal) {
         Query query = table.tasks().query();
         List<Task<Partition>> partitions = query.partitions(new Rows.Keep());
-        GraphHandle<List<Boolean>> graph = session.submit(Task.gather(IntStream.range(0, partitions.size())
-                .mapToObj(i -> partitions.get(i).withKey(key(i)).checkpointed().map(ImageJob::isStored))
+        // The counts keep the graph's own result small.
+        GraphHandle<List<Long>> graph = session.submit(Task.gather(IntStream.range(0, partitions.size())
+                .mapToObj(i -> partitions.get(i).withKey(key(i)).checkpointed().map(Partition::count))
                 .toList()));
         try (ProgressBar bar = terminal.progress("predicting", partitions.size())) {
-            graph.onProgress(status -> bar.update(status.recorded(), status.tasks(), "tasks"));
+            // Each partition is one fused task, and these run before the graph's other tasks, which take no time.
+            graph.onProgress(
+                    status -> bar.update(Math.min(status.recorded(), partitions.size()), partitions.size(), "batches"));
             graph.await();
         } catch (TaskFailedException failed) {
             throw new TableException(

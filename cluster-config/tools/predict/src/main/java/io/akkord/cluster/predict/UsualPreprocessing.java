@@ -5,6 +5,7 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Tensor;
 import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.internal.DeclaredPixels;
 import io.akkord.learn.onnx.internal.ImageInput;
 import io.akkord.learn.onnx.internal.NetworkFiles;
 import io.akkord.learn.onnx.internal.OnnxSession;
@@ -20,7 +21,7 @@ final class UsualPreprocessing {
 
     /**
      * @param family is empty unless the network is a detector
-     * @param mayClassify is false if the output of the file is known to be an embedding, which looks like logits
+     * @param mayClassify is false if the output of the file is known to be an embedding or a mask, which look like logits
      */
     static ImagePreprocessing of(
             byte[] bytes, OnnxNetwork network, String family, boolean mayClassify, ImageOptions flags) {
@@ -36,29 +37,31 @@ final class UsualPreprocessing {
         int width = flags.width(size.width());
         int height = flags.height(size.height());
         ImagePreprocessing plain = ImagePreprocessing.stretched(width, height);
-        return switch (family) {
-            case "" -> mayClassify && looksLikeTorchvision(bytes, network, size)
-                    ? ImagePreprocessing.imageNet(width, height)
-                    : plain;
-            case "ssd" -> plain.withRange(-1, 1);
-            case "yunet" -> plain.withLetterbox(0, false)
-                    .withRange(0, 255)
-                    .withChannelOrder(ImagePreprocessing.ChannelOrder.BGR);
-            default -> ImagePreprocessing.letterboxed(width, height);
-        };
+        try (OnnxSession session = NetworkFiles.open("", bytes, network.digest(), "")) {
+            // What the file declares, and the range of integers, take precedence over the habits of a family.
+            DeclaredPixels declared = session.network().pixels();
+            boolean hasOpenRange =
+                    inputs.get(0).type().isFloating() && declared.range().isEmpty();
+            return switch (family) {
+                case "" -> mayClassify && hasOpenRange && size.channels() == 3 && givesLogits(network, session)
+                        ? ImagePreprocessing.imageNet(width, height)
+                        : plain;
+                case "ssd" -> hasOpenRange ? plain.withRange(-1, 1) : plain;
+                case "yunet" -> {
+                    ImagePreprocessing padded = plain.withLetterbox(0, false);
+                    ImagePreprocessing scaled = hasOpenRange ? padded.withRange(0, 255) : padded;
+                    yield declared.format().isEmpty()
+                            ? scaled.withChannelOrder(ImagePreprocessing.ChannelOrder.BGR)
+                            : scaled;
+                }
+                default -> ImagePreprocessing.letterboxed(width, height);
+            };
+        }
     }
 
-    private static boolean looksLikeTorchvision(byte[] bytes, OnnxNetwork network, Pixels size) {
-        List<Tensor.Spec> outputs = network.outputs();
-        try (OnnxSession session = NetworkFiles.open("", bytes, network.digest(), "")) {
-            return size.channels() == 3
-                    && network.inputs().get(0).type().isFloating()
-                    && session.network().pixels().range().isEmpty()
-                    && outputs.get(0).shape().stream()
-                                    .filter(length -> length > 1)
-                                    .count()
-                            == 1
-                    && session.network().logits().contains(outputs.get(0).name());
-        }
+    private static boolean givesLogits(OnnxNetwork network, OnnxSession session) {
+        Tensor.Spec output = network.outputs().get(0);
+        return output.shape().stream().filter(length -> length > 1).count() == 1
+                && session.network().logits().contains(output.name());
     }
 }

@@ -122,7 +122,7 @@ final class VisionOptions {
         byte[] bytes = LayerSource.read(Storage.absolute(file));
         OnnxNetwork whole = OnnxNetwork.of(bytes);
         OnnxNetwork network = layer == null ? whole : whole.withOutput(layer);
-        boolean mayClassify = layer != null || !(embeds || gallery != null);
+        boolean mayClassify = !segments && (layer != null || !(embeds || gallery != null));
         ImagePreprocessing usual = UsualPreprocessing.of(bytes, whole, familyName(), mayClassify, context.images());
         ImagePreprocessing images = context.images().choose(usual, usual.width(), usual.height());
         Job<?> job = job(network, images, context);

@@ -268,5 +268,7 @@ class PredictCommandTest {
         assertThatThrownBy(() -> run.apply("--detect=ssd")).hasMessageContaining("not an SSD detector");
         assertThatThrownBy(() -> run.apply("--draw=" + photos + "/drawn"))
                 .hasMessageContaining("lies among the images");
+        assertThatThrownBy(() -> predict(network, photos + "/red.jpg", "--draw=" + photos, "--overwrite"))
+                .hasMessageContaining("lies among the images");
     }
 }
