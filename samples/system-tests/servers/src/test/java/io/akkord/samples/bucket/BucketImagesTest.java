@@ -10,17 +10,33 @@ import io.akkord.array.Block;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
+import io.akkord.bag.Bag;
+import io.akkord.bag.Bags;
+import io.akkord.image.Image;
 import io.akkord.image.ImageBag;
 import io.akkord.image.Images;
 import io.akkord.image.LargeImages;
 import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.onnx.OnnxNetwork;
+import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.vision.Decoder;
+import io.akkord.learn.vision.ImageModel;
+import io.akkord.learn.vision.Label;
 import io.akkord.storage.Storage;
+import io.akkord.storage.testkit.HdfsServer;
 import io.akkord.storage.testkit.S3Server;
+import io.akkord.stream.StreamOptions;
+import io.akkord.stream.StreamStatus;
+import io.akkord.stream.Streams;
+import io.akkord.stream.file.Folder;
+import io.akkord.stream.file.JsonFiles;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import javax.imageio.ImageIO;
@@ -97,6 +113,86 @@ class BucketImagesTest {
         assertThat(STORAGE.names(bucket + "/out")).containsExactly("a.bmp", "b.bmp");
         assertThat(get("out/b.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
         assertThatThrownBy(() -> images.save(bucket + "/in/", "png")).hasMessageContaining("overwritten");
+    }
+
+    @Test
+    void aModelFromS3PredictsATreeOfImagesThatIsWrittenBack() throws IOException {
+        readPredictAndWrite();
+    }
+
+    @Test
+    void aModelFromHdfsPredictsATreeOfImagesThatIsWrittenBack() throws IOException {
+        bucket = HdfsServer.shared().newFolder();
+
+        readPredictAndWrite();
+    }
+
+    private void readPredictAndWrite() throws IOException {
+        put("in/_DSC0001.JPG", "in/a.png", "in/._a.png", "in/notes.txt", "in/x/b.png", "in/x/y/c.png");
+        STORAGE.write(bucket + "/in/damaged.png", Storage.Content.of(new byte[9]));
+        String in = bucket + "/in";
+        List<String> leftOut = new ArrayList<>();
+        Images images = Images.in(session);
+
+        List<Processed<List<Label>>> results = colourModel()
+                .onDamage(OnDamage.SKIP)
+                .predict(images.onLeftOut(leftOut::add).read(in))
+                .toList();
+
+        assertThat(results)
+                .map(result -> result.name().replace(in, "") + " "
+                        + (result.isDamaged()
+                                ? "damaged"
+                                : result.value().get(0).name()))
+                .containsExactly(
+                        "/_DSC0001.JPG blue",
+                        "/a.png blue",
+                        "/damaged.png damaged",
+                        "/x/b.png blue",
+                        "/x/y/c.png blue");
+        assertThat(leftOut).contains(in + "/notes.txt");
+        assertThat(Images.files(in).names()).containsExactly(in + "/_DSC0001.JPG", in + "/a.png", in + "/damaged.png");
+        assertThat(Images.files(in).leftOut()).contains(in + "/x/");
+
+        Bag<Image> chosen = images.read(in + "/*.JPG", in + "/**/[bc].png").map(image -> image.relativeTo(in));
+
+        assertThat(images.write(chosen, bucket + "/out", "bmp"))
+                .map(saved -> saved.file().replace(bucket, ""))
+                .containsExactly("/out/_DSC0001.bmp", "/out/x/b.bmp", "/out/x/y/c.bmp");
+        assertThat(get("out/_DSC0001.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
+        assertThat(get("out/x/y/c.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
+    }
+
+    @Test
+    void aStreamPredictsWholeObjectsAndSkipsADamagedOne() throws IOException {
+        put("in/a.png", "in/x/b.png");
+        STORAGE.write(bucket + "/in/damaged.png", Storage.Content.of(new byte[9]));
+
+        StreamStatus status = Streams.in(session)
+                .files(Folder.of(bucket + "/in").wholeFiles())
+                .map(file -> new Image(file.url(), file.bytes()))
+                .map(colourModel())
+                .map(labels -> labels.get(0).name())
+                .start(
+                        "colours",
+                        JsonFiles.in(bucket + "/out"),
+                        StreamOptions.DEFAULT.skippingPoison().untilEnd())
+                .await();
+
+        assertThat(status.poison()).isEqualTo(1);
+        assertThat(Bags.in(session).jsonLines(bucket + "/out", String.class).toList())
+                .containsExactly("blue", "blue");
+    }
+
+    /** Stores and loads a network that names the strongest colour of an image. */
+    private ImageModel<List<Label>> colourModel() throws IOException {
+        OnnxWriter writer = new OnnxWriter(List.of(3, 2, 3));
+        writer.add("GlobalAveragePool");
+        writer.add("Flatten");
+        String url = bucket + "/colours.onnx";
+        STORAGE.write(url, Storage.Content.of(writer.finish("colours", 3)));
+        return ImageModel.of(OnnxNetwork.load(url), ImagePreprocessing.stretched(3, 2), Decoder.labels(1))
+                .withClasses(List.of("red", "green", "blue"));
     }
 
     @Test
