@@ -13,6 +13,7 @@ import io.akkord.image.Processed;
 import io.akkord.image.Saved;
 import io.akkord.image.kernel.Kernel;
 import io.akkord.samples.images.ImagePipeline;
+import io.akkord.samples.images.PhotoOptions;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.RunDirectory;

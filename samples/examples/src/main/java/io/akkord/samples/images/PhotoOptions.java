@@ -1,7 +1,6 @@
-package io.akkord.samples.bench;
+package io.akkord.samples.images;
 
 import io.akkord.api.Session;
-import io.akkord.samples.images.ImagePipeline;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.RunDirectory;
 import java.nio.file.Path;
