@@ -114,6 +114,10 @@ def measure(variant: str, files: list[str], model: str, cores: int, warm_seconds
     return {"system": f"Ray Data with {variant}", "runs": seconds, "labels": labels}
 
 
+def median_seconds(measured: dict[str, Any]) -> float:
+    return float(statistics.median(measured["runs"]))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--files", type=Path, required=True, help="a file with the absolute path of one image in each line")
@@ -126,7 +130,7 @@ def main() -> None:
     start_ray(given.cores)
     try:
         both = [measure(each, files, given.model, given.cores, given.warm_seconds, given.runs) for each in ("tasks", "actors")]
-        print(json.dumps(min(both, key=lambda measured: statistics.median(measured["runs"]))), flush=True)
+        print(json.dumps(min(both, key=median_seconds)), flush=True)
     finally:
         ray.shutdown()
 
