@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import io.akkord.api.internal.DaemonThreads;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
@@ -264,9 +265,7 @@ final class Bucket {
     /** A call that is given up keeps its thread until the server answers or the connection breaks. */
     private <T> T await(Callable<T> blocking, Refusal refusal, Duration limit) throws IOException {
         FutureTask<T> answer = new FutureTask<>(blocking);
-        Thread thread = new Thread(answer, "akkord-bucket-request");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("akkord-bucket-request", answer);
         try {
             return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
