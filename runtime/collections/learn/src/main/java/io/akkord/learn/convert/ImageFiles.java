@@ -16,6 +16,7 @@ import io.akkord.learn.internal.image.FittedImage;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.internal.LayerFeatures;
+import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -79,7 +80,9 @@ public final class ImageFiles {
         try {
             return Image.read(file);
         } catch (ImageException e) {
-            return new Image(file.url(), EncodedImage.failingWith(String.valueOf(e.getMessage())));
+            // The query of a URL may hold a signature, which must not reach the results.
+            String name = Storage.isUrl(file.url()) ? Storage.resolve(file.url(), "") : file.url();
+            return new Image(name, EncodedImage.failingWith(String.valueOf(e.getMessage())));
         }
     }
 
