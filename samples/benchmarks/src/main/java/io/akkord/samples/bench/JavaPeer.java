@@ -6,6 +6,7 @@ import io.akkord.storage.testkit.Jars;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +32,22 @@ public record JavaPeer(Path source) {
         return String.join(File.pathSeparator, Jars.of(needs));
     }
 
-    /** Compiles it into a folder, so that no compiler runs in the JVM that is measured, and returns its whole class path. */
-    public String compile(Path classes) throws IOException {
+    /**
+     * Compiles it into a folder, so that no compiler runs in the JVM that is measured, and returns its whole class path.
+     *
+     * @param shared a class of the benchmark that the program uses
+     */
+    public String compile(Path classes, Class<?> shared) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new SettingsException("this Java has no compiler for " + source + "; set JAVA_HOME to a JDK");
         }
-        String libraries = libraries();
+        String libraries = libraries()
+                + File.pathSeparator
+                + Path.of(URI.create(shared.getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toString()));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         if (compiler.run(null, said, said, "-proc:none", "-cp", libraries, "-d", classes.toString(), source.toString())
                 != 0) {

@@ -1,9 +1,10 @@
 package io.akkord.samples.bench.steps;
 
 import io.akkord.Akkord;
-import io.akkord.api.AkkordException;
 import io.akkord.api.Session;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -12,16 +13,11 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Akkord's program in the benchmark, which answers a {@link StepsProcess}. System properties select its journal. */
-public final class AkkordSteps {
-
-    private static final AtomicInteger EFFECTS = new AtomicInteger();
+public final class AkkordSteps implements Callers.Workflows {
 
     private final Session akkord;
-    private long workflows;
 
     AkkordSteps(Session akkord) {
         this.akkord = akkord;
@@ -33,38 +29,19 @@ public final class AkkordSteps {
                 PrintStream out =
                         new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
                 Session akkord = Akkord.local()) {
-            AkkordSteps program = new AkkordSteps(akkord);
-            in.lines().map(program::answer).forEach(out::println);
+            in.lines().map(new Callers(new AkkordSteps(akkord))::answer).forEach(out::println);
         }
     }
 
-    String answer(String request) {
-        String[] words = request.split(" ");
-        StringBuilder answer = new StringBuilder(StepsProcess.ANSWER);
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Long.parseLong(words[2]));
-        do {
-            answer.append(' ').append(time(Workload.valueOf(words[0]), Integer.parseInt(words[1])));
-        } while (System.nanoTime() - end < 0);
-        return answer.toString();
-    }
-
-    private long time(Workload workload, int steps) {
-        String name = "steps-" + ++workflows;
-        long began = System.nanoTime();
-        Task<Integer> task =
-                switch (workload) {
-                    case ONE_EFFECT -> effect(steps);
-                    case FLAT_MAP -> chain(steps);
-                    case STEP_BY_STEP -> Task.call(AkkordSteps::body, steps);
-                };
-        int left = akkord.compute(name, task);
-        long nanos = System.nanoTime() - began;
-        int effects = EFFECTS.getAndSet(0);
-        if (left != 0 || effects != steps) {
-            throw new AkkordException(
-                    name + " gave " + left + " after " + effects + " effects, instead of 0 after " + steps);
-        }
-        return nanos;
+    @Override
+    public int run(String workload, String name, int steps) {
+        return switch (Workload.valueOf(workload)) {
+            case ONE_EFFECT -> akkord.compute(name, effect(steps));
+            case FLAT_MAP -> akkord.compute(name, chain(steps));
+            case STEP_BY_STEP -> akkord.compute(name, Task.call(AkkordSteps::body, steps));
+            case TUTORIAL -> akkord.submit(name, Task.call(AkkordSteps::countdown, steps))
+                    .await();
+        };
     }
 
     private static Task<Integer> effect(int left) {
@@ -72,8 +49,7 @@ public final class AkkordSteps {
     }
 
     public static int countDown(int left) {
-        EFFECTS.incrementAndGet();
-        return left - 1;
+        return Callers.countDown(left);
     }
 
     public static Task<Integer> chain(int left) {
@@ -86,5 +62,19 @@ public final class AkkordSteps {
             left = Session.current().compute(effect(left));
         }
         return left;
+    }
+
+    @Workflow("countdown")
+    public static int countdown(int steps) {
+        int left = steps;
+        for (int step = 0; step < steps; step++) {
+            left = Session.current().compute(Task.call(AkkordSteps::step, left));
+        }
+        return left;
+    }
+
+    @Step("count-down")
+    public static int step(int left) {
+        return Callers.countDown(left);
     }
 }

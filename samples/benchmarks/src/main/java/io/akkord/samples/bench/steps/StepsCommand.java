@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,24 +32,54 @@ import picocli.CommandLine.Option;
         name = "steps",
         description = {
             "Compares the latency of durable steps with DBOS.",
-            "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL server. The cases"
-                    + " are a named graph with one step (a task with a side effect) and a workflow with many"
-                    + " sequential steps.",
-            "Each system runs in its own JVM, and Maven downloads DBOS. The benchmark takes about ten" + " minutes."
+            "Akkord runs on LevelDB and on PostgreSQL, alternating with DBOS on the same PostgreSQL server. The case"
+                    + " paced starts 20 workflows of one step a second. The case concurrent has 64 callers with"
+                    + " workflows of five steps. In the case sequential, one caller runs single steps and long"
+                    + " workflows without a pause.",
+            "Each case starts a new JVM for each system, and Maven downloads DBOS. The benchmark takes about 17"
+                    + " minutes."
         })
 public final class StepsCommand implements Callable<Integer> {
 
     private static final String DBOS = "dbos";
 
+    private static final Duration PROGRESS_EVERY = Duration.ofSeconds(10);
+
+    private enum Case {
+        PACED,
+        CONCURRENT,
+        SEQUENTIAL
+    }
+
     private final Terminal terminal;
+    private Duration shownAge = Duration.ZERO;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "CASE",
+            description = "Selects among the cases paced, concurrent and sequential. Default: all.")
+    private List<String> only = List.of("paced", "concurrent", "sequential");
+
+    @Option(
+            names = "--paced-runs",
+            description = "Sets the number of workflows in the paced case. Default: ${DEFAULT-VALUE}.")
+    private int pacedRuns = 1000;
+
+    @Option(
+            names = "--concurrent-seconds",
+            description = "Sets how many seconds each JVM runs before the concurrent measurement, including its"
+                    + " startup. Default: ${DEFAULT-VALUE}.")
+    private int concurrentSeconds = 60;
 
     @Option(names = "--steps", description = "Sets the number of steps in each workflow. Default: ${DEFAULT-VALUE}.")
     private int steps = 1000;
 
     @Option(
             names = "--rounds",
-            description = "Sets the number of rounds in each measurement. A round runs either single-step graphs for"
-                    + " one second, or one multi-step workflow. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Sets the number of rounds in each measurement. A round runs single-step graphs for"
+                            + " one second, one multi-step workflow, or concurrent callers for five seconds. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
     @Option(
@@ -104,6 +135,9 @@ public final class StepsCommand implements Callable<Integer> {
         Options.requireAtLeast("--rounds", rounds, 1);
         Options.requireAtLeast("--early-seconds", earlySeconds, 0);
         Options.requireAtLeast("--warm-seconds", warmSeconds, 0);
+        Options.requireAtLeast("--paced-runs", pacedRuns, 1);
+        Options.requireAtLeast("--concurrent-seconds", concurrentSeconds, 0);
+        List<Case> cases = only.stream().map(StepsCommand::caseOf).distinct().toList();
         if (url != null && !PostgresAccess.isWellFormed(url)) {
             throw new SettingsException("--postgresql needs a URL such as jdbc:postgresql://127.0.0.1:5432/akkord");
         }
@@ -113,35 +147,62 @@ public final class StepsCommand implements Callable<Integer> {
                     "there is no " + peer + "; give --peers the folder samples/benchmarks/peers of a checkout");
         }
         Path directory = run.directory("steps").path().toAbsolutePath();
-        terminal.say("steps  one effect, and " + steps + " in a row, in turn with DBOS   files: " + directory);
-        String dbos = new JavaPeer(peer).compile(directory.resolve("classes"));
+        terminal.say("steps  in turn with DBOS   files: " + directory);
+        String dbos = new JavaPeer(peer).compile(directory.resolve("classes"), Callers.class);
         if (url != null) {
             String password = System.getenv().getOrDefault("AKKORD_POSTGRESQL_PASSWORD", "");
-            compare(new StepsDatabase(url, user, password), dbos, directory);
+            for (Case each : cases) {
+                compare(each, new StepsDatabase(url, user, password), dbos, directory);
+            }
         } else {
             try (PostgresServer server = PostgresServer.start()) {
                 PostgresAccess access = server.access();
-                compare(new StepsDatabase(access.url(), access.user(), access.password()), dbos, directory);
+                for (Case each : cases) {
+                    compare(each, new StepsDatabase(access.url(), access.user(), access.password()), dbos, directory);
+                }
             }
         }
         return ExitCode.OK;
     }
 
-    private void compare(StepsDatabase database, String dbosClasses, Path directory) throws IOException, SQLException {
+    private static Case caseOf(String name) {
+        return Stream.of(Case.values())
+                .filter(each -> labelOf(each).equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new SettingsException("--only takes paced, concurrent and sequential, but not " + name));
+    }
+
+    private static String labelOf(Case chosen) {
+        return chosen.name().toLowerCase(Locale.ROOT);
+    }
+
+    private void compare(Case chosen, StepsDatabase database, String dbosClasses, Path parent)
+            throws IOException, SQLException {
         try (database) {
+            Path directory = Files.createDirectory(parent.resolve(labelOf(chosen)));
             Path settings = Files.writeString(directory.resolve("postgresql.conf"), StepsDatabase.SETTINGS);
             String ours = System.getProperty("java.class.path");
             String main = AkkordSteps.class.getName();
-            try (StepsProcess dbos = start(DBOS, java(database, "-cp", dbosClasses, "DbosSteps"), directory);
-                    StepsProcess levelDb = start("akkord-leveldb", java(database, "-cp", ours, main), directory);
+            Workload first = chosen == Case.SEQUENTIAL ? Workload.ONE_EFFECT : Workload.TUTORIAL;
+            try (StepsProcess dbos = start(DBOS, java(database, "-cp", dbosClasses, "DbosSteps"), directory, first);
+                    StepsProcess levelDb =
+                            start("akkord-leveldb", java(database, "-cp", ours, main), directory, first);
                     StepsProcess postgres = start(
                             "akkord-postgresql",
                             java(database, "-Dconfig.file=" + settings, "-cp", ours, main),
-                            directory)) {
-                StepRounds turns = new StepRounds(List.of(dbos, levelDb, postgres), steps);
-                measure("early", earlySeconds, turns);
-                measure("warm", warmSeconds, turns);
+                            directory,
+                            first)) {
+                shownAge = Duration.ZERO;
+                measure(chosen, new StepRounds(List.of(dbos, levelDb, postgres), steps, age -> show(chosen, age)));
             }
+        }
+    }
+
+    private void show(Case running, Duration age) {
+        if (age.minus(shownAge).compareTo(PROGRESS_EVERY) >= 0) {
+            shownAge = age;
+            terminal.say("  " + labelOf(running) + ": each system has run for " + age.toSeconds() + " s");
         }
     }
 
@@ -156,10 +217,11 @@ public final class StepsCommand implements Callable<Integer> {
     }
 
     /** Waits for the first result, so that each system has the machine to itself while it starts. */
-    private static StepsProcess start(String name, ProcessBuilder java, Path directory) throws IOException {
+    private static StepsProcess start(String name, ProcessBuilder java, Path directory, Workload first)
+            throws IOException {
         StepsProcess system = new StepsProcess(name, java, directory);
         try {
-            system.turn(Workload.ONE_EFFECT, 1, Duration.ZERO);
+            system.turn(first, 1, Duration.ZERO);
             return system;
         } catch (RuntimeException e) {
             try (system) {
@@ -168,45 +230,83 @@ public final class StepsCommand implements Callable<Integer> {
         }
     }
 
-    private void measure(String phase, int ageSeconds, StepRounds turns) {
-        turns.warmUntil(Duration.ofSeconds(ageSeconds));
-        for (Workload workload : Workload.values()) {
-            Map<String, StepRounds.Sample> samples = turns.measure(workload, rounds);
-            terminal.say(
-                    String.format(Locale.ROOT, "%s, %s, at a load of %.1f", phase, workload.label, Load.average()));
-            samples.forEach((system, sample) -> {
-                Json line = Json.object()
-                        .put("benchmark", "steps")
-                        .put("phase", phase)
-                        .put("work", workload.label)
-                        .put("steps", workload.steps(steps));
-                report(line, system, sample, Objects.requireNonNull(samples.get(DBOS)));
-            });
+    private void measure(Case chosen, StepRounds turns) {
+        switch (chosen) {
+            case PACED -> report(
+                    "paced",
+                    "one-step",
+                    1,
+                    turns.paced(pacedRuns),
+                    (line, sample, dbos) -> line.put("pacedRatioToDbos", sample.median() / dbos.median()));
+            case CONCURRENT -> report(
+                    "concurrent",
+                    "five-steps",
+                    StepRounds.CONCURRENT_STEPS,
+                    turns.concurrent(Duration.ofSeconds(concurrentSeconds), rounds),
+                    this::withRate);
+            case SEQUENTIAL -> {
+                measure("early", earlySeconds, turns);
+                measure("warm", warmSeconds, turns);
+            }
         }
     }
 
-    private void report(Json line, String system, StepRounds.Sample sample, StepRounds.Sample dbos) {
-        double ratio = sample.median() / dbos.median();
-        double p99Ratio = sample.p99() / dbos.p99();
-        terminal.say(String.format(
-                Locale.ROOT,
-                "  %-17s median %8.2f ms (%.2f of DBOS), p99 %8.2f ms (%.2f), runs: %d",
-                system,
-                sample.median(),
-                ratio,
-                sample.p99(),
-                p99Ratio,
-                sample.runs()));
-        run.print(
-                terminal,
-                line.put("system", system)
-                        .put("medianMillis", sample.median())
-                        .put("p99Millis", sample.p99())
-                        .put("ratioToDbos", ratio)
-                        .put("p99RatioToDbos", p99Ratio)
-                        .put("runs", sample.runs())
-                        .put("ageSeconds", sample.age().toSeconds())
-                        .put("othersCores", sample.othersCores())
-                        .put("load", Load.average()));
+    private void measure(String phase, int ageSeconds, StepRounds turns) {
+        turns.warmUntil(Duration.ofSeconds(ageSeconds));
+        for (Workload workload : StepRounds.SEQUENTIAL) {
+            report(
+                    phase,
+                    workload.label,
+                    workload.steps(steps),
+                    turns.measure(workload, rounds),
+                    (line, sample, dbos) -> line);
+        }
+    }
+
+    private Json withRate(Json line, StepRounds.Sample sample, StepRounds.Sample dbos) {
+        double ratio = sample.rate() / dbos.rate();
+        terminal.say(
+                String.format(Locale.ROOT, "%20s%.0f workflows a second (%.2f of DBOS)", "", sample.rate(), ratio));
+        return line.put("callers", StepRounds.CALLERS)
+                .put("workflowsPerSecond", sample.rate())
+                .put("rateRatioToDbos", ratio);
+    }
+
+    /** The figures that only one case has. */
+    private interface Figures {
+        Json add(Json line, StepRounds.Sample sample, StepRounds.Sample dbos);
+    }
+
+    private void report(String phase, String work, int length, Map<String, StepRounds.Sample> samples, Figures more) {
+        terminal.say(String.format(Locale.ROOT, "%s, %s, at a load of %.1f", phase, work, Load.average()));
+        StepRounds.Sample dbos = Objects.requireNonNull(samples.get(DBOS));
+        samples.forEach((system, sample) -> {
+            double ratio = sample.median() / dbos.median();
+            double p99Ratio = sample.p99() / dbos.p99();
+            terminal.say(String.format(
+                    Locale.ROOT,
+                    "  %-17s median %8.2f ms (%.2f of DBOS), p99 %8.2f ms (%.2f), runs: %d",
+                    system,
+                    sample.median(),
+                    ratio,
+                    sample.p99(),
+                    p99Ratio,
+                    sample.runs()));
+            Json line = Json.object()
+                    .put("benchmark", "steps")
+                    .put("phase", phase)
+                    .put("work", work)
+                    .put("steps", length)
+                    .put("system", system)
+                    .put("medianMillis", sample.median())
+                    .put("p99Millis", sample.p99())
+                    .put("ratioToDbos", ratio)
+                    .put("p99RatioToDbos", p99Ratio)
+                    .put("runs", sample.runs())
+                    .put("ageSeconds", sample.age().toSeconds())
+                    .put("othersCores", sample.othersCores())
+                    .put("load", Load.average());
+            run.print(terminal, more.add(line, sample, dbos));
+        });
     }
 }

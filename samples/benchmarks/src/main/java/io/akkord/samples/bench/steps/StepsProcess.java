@@ -13,12 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One system's JVM. A request is the line {@code WORKLOAD STEPS MILLIS}. The program repeats that workload for so long, at least
- * once, and answers with the word {@code nanos} and the time of each run. It ends after a wrong result, and with its input.
+ * One system's JVM, in which {@link Callers} answers each request. It ends after a wrong result, and with its input.
  */
 final class StepsProcess implements AutoCloseable {
 
-    static final String ANSWER = "nanos";
     private static final int ANSWER_MINUTES = 10;
     private static final int END_SECONDS = 10;
     private static final double NANOS_A_MILLI = 1e6;
@@ -51,10 +49,16 @@ final class StepsProcess implements AutoCloseable {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** Gives it one turn, and returns the milliseconds of each run. */
+    /** Gives it one turn with one caller that never pauses, and returns the milliseconds of each run. */
     List<Double> turn(Workload workload, int length, Duration time) {
+        return turn(workload, length, time, 1, Duration.ZERO);
+    }
+
+    /** Each caller runs at least one workflow, and starts one in each period unless that is zero. */
+    List<Double> turn(Workload workload, int length, Duration time, int callers, Duration period) {
         long began = System.nanoTime();
-        String answer = ask(workload + " " + workload.steps(length) + " " + time.toMillis());
+        String answer = ask(workload + " " + workload.steps(length) + " " + time.toMillis() + " " + callers + " "
+                + period.toMillis());
         age = age.plusNanos(System.nanoTime() - began);
         return Stream.of(answer.split(" "))
                 .skip(1)
@@ -74,7 +78,7 @@ final class StepsProcess implements AutoCloseable {
         }
         return CompletableFuture.supplyAsync(() -> process.inputReader(StandardCharsets.UTF_8)
                         .lines()
-                        .filter(line -> line.startsWith(ANSWER))
+                        .filter(line -> line.startsWith(Callers.ANSWER))
                         .findFirst())
                 .completeOnTimeout(Optional.empty(), ANSWER_MINUTES, TimeUnit.MINUTES)
                 .join()

@@ -4,7 +4,9 @@ package io.akkord.samples.bench.steps;
 enum Workload {
     ONE_EFFECT("one-effect"),
     FLAT_MAP("flatMap"),
-    STEP_BY_STEP("step-by-step");
+    STEP_BY_STEP("step-by-step"),
+    /** Annotated methods, submitted and then awaited, as in the tutorial. */
+    TUTORIAL("tutorial");
 
     final String label;
 

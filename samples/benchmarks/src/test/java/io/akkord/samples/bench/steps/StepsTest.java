@@ -28,12 +28,27 @@ class StepsTest {
     @Test
     void everyWorkloadPassesItsOwnCheckOfResultAndEffects() {
         try (Session akkord = Akkord.inline()) {
-            AkkordSteps program = new AkkordSteps(akkord);
+            Callers program = new Callers(new AkkordSteps(akkord));
             for (Workload workload : Workload.values()) {
-                assertThat(program.answer(workload + " " + workload.steps(5) + " 0"))
+                assertThat(program.answer(workload + " " + workload.steps(5) + " 0 1 0"))
                         .matches("nanos \\d+");
             }
         }
+    }
+
+    @Test
+    void aPacedCallerRunsOneWorkflowInEachPeriod() {
+        Callers callers = new Callers((workload, name, steps) -> Callers.countDown(steps));
+
+        assertThat(callers.answer("TUTORIAL 1 20 1 5").split(" ")).hasSize(1 + 4);
+    }
+
+    @Test
+    void aStepThatRunsTwiceForOneOfManyCallersEndsTheBenchmark() {
+        Callers callers = new Callers((workload, name, steps) ->
+                name.equals("steps-3") ? Callers.countDown(1 + Callers.countDown(steps)) : Callers.countDown(steps));
+
+        assertThatThrownBy(() -> callers.answer("TUTORIAL 1 0 8 0")).hasMessage("8 workflows of 1 steps had 9 effects");
     }
 
     @Test
@@ -41,7 +56,7 @@ class StepsTest {
         try (StepsProcess quick = system("quick", "while read -r _; do echo a notice; echo nanos 1000000; done");
                 StepsProcess slow = system("slow", "while read -r _; do echo nanos 2000000 9000000 3000000; done")) {
             Map<String, StepRounds.Sample> samples =
-                    new StepRounds(List.of(quick, slow), 10).measure(Workload.FLAT_MAP, 2);
+                    new StepRounds(List.of(quick, slow), 10, age -> {}).measure(Workload.FLAT_MAP, 2);
 
             assertThat(samples.get("quick").median()).isEqualTo(1);
             assertThat(samples.get("slow").runs()).isEqualTo(6);
