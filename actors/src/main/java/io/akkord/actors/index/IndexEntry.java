@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the index of the journal has of one graph. A graph without a history may be one that was pruned, so the record
@@ -42,6 +43,8 @@ import org.slf4j.Logger;
  * all behind it are held back. For the supervisor's thread.
  */
 public final class IndexEntry {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IndexEntry.class);
 
     /** After that the supervisor ends, and whoever waits asks again. */
     private static final long PATIENCE_SECONDS = 30;
@@ -89,9 +92,6 @@ public final class IndexEntry {
         this.settings = settings;
         this.retention = settings.coordinator().retention();
         this.isFree = isNew || !UserNames.mayBe(id);
-        if (isNew) {
-            index.expectNew(id);
-        }
     }
 
     /** For a command to a graph that has no history: answers it if the name is taken all the same. */
@@ -170,11 +170,10 @@ public final class IndexEntry {
         if (!NameRecord.isDue(id, state, retention, System.currentTimeMillis())) {
             return Step.GO_ON;
         }
-        context.getLog()
-                .warn(
-                        "graph {} is not pruned, because the journal has no usable table for its name; the owner of the"
-                                + " schema can add it with \"akkord journal create-schema\", and must grant privileges on it",
-                        id);
+        LOG.warn(
+                "graph {} is not pruned, because the journal has no usable table for its name; the owner of the"
+                        + " schema can add it with \"akkord journal create-schema\", and must grant privileges on it",
+                id);
         prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         return Step.NOTHING;
     }
@@ -208,11 +207,10 @@ public final class IndexEntry {
             if (Results.causeOf(e) instanceof IndexUnusableException lasting) {
                 throw lasting;
             }
-            context.getLog()
-                    .warn(
-                            "graph {} is read again, as the index has not answered: {}",
-                            id,
-                            Results.causeOf(e).toString());
+            LOG.warn(
+                    "graph {} is read again, as the index has not answered: {}",
+                    id,
+                    Results.causeOf(e).toString());
             return Step.END;
         }
     }
@@ -236,10 +234,10 @@ public final class IndexEntry {
     }
 
     private void logFailure(CompletionStage<Void> change) {
-        Logger log = context.getLog();
+
         change.whenComplete((done, error) -> {
             if (error != null) {
-                log.debug("the index entry of graph {} stays as it is", id, error);
+                LOG.debug("the index entry of graph {} stays as it is", id, error);
             }
         });
     }

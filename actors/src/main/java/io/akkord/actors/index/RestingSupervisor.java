@@ -141,12 +141,11 @@ public final class RestingSupervisor {
         return held.unstashAll(supervisor.behavior(isNew));
     }
 
-    private boolean mayBegin(GraphCommand command) {
-        return (command instanceof GraphCommand.SubmitGraph || command instanceof GraphCommand.GetStatus)
-                && node.settings().storage().backend().isShared();
+    private static boolean mayBegin(GraphCommand command) {
+        return command instanceof GraphCommand.SubmitGraph || command instanceof GraphCommand.GetStatus;
     }
 
-    /** One round trip to the database replaces the three of a recovery that finds nothing. */
+    /** One question to the journal replaces the three of a recovery that finds nothing. */
     private Behavior<GraphCommand> checkIfNew() {
         context.pipeToSelf(
                 JournalIndex.of(system).isUnused(id), (isNew, error) -> new Checked(Boolean.TRUE.equals(isNew)));

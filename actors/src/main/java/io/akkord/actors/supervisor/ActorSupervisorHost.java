@@ -4,13 +4,11 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.admin.PoolReports;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.index.RequestHandover;
-import io.akkord.actors.membership.ActorTimers;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.serialization.ActorRecipient;
@@ -33,7 +31,6 @@ import io.akkord.core.supervisor.host.GraphHistory;
 import io.akkord.core.supervisor.host.HeldEvents;
 import io.akkord.core.supervisor.host.Resumption;
 import io.akkord.core.supervisor.host.SupervisorHost;
-import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.core.supervisor.host.SupervisorSettings;
 import io.akkord.core.supervisor.host.WorkerAccess;
 import io.akkord.core.supervisor.lifecycle.Supervisor;
@@ -50,9 +47,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Hosts the core's {@link Supervisor} in an actor, for graphs with and without a journal. */
 final class ActorSupervisorHost implements SupervisorHost {
+    private static final Logger LOG = LoggerFactory.getLogger(ActorSupervisorHost.class);
+
     private final ActorContext<GraphCommand> context;
     private final Environment environment;
     private final GraphId id;
@@ -72,7 +73,7 @@ final class ActorSupervisorHost implements SupervisorHost {
 
     ActorSupervisorHost(
             ActorContext<GraphCommand> context,
-            TimerScheduler<GraphCommand> scheduler,
+            Timers timers,
             Environment environment,
             GraphId id,
             GraphState state,
@@ -87,7 +88,7 @@ final class ActorSupervisorHost implements SupervisorHost {
         this.heldEvents = heldEvents;
         this.settings = environment.supervising(Addresses.of(context.getSystem()));
         this.self = ActorRecipient.of(context.getSelf());
-        this.timers = new ActorTimers<>(context.getSelf(), scheduler, SupervisorMessage.Action::new);
+        this.timers = timers;
         this.workers = new ActorWorkerAccess(context, environment, id);
         this.versions = ClusterVersions.get(context.getSystem());
         this.connections = DirectConnections.get(context.getSystem());
@@ -265,7 +266,7 @@ final class ActorSupervisorHost implements SupervisorHost {
 
     @Override
     public void log(System.Logger.Level level, String message) {
-        CoreLog.write(context.getLog(), level, message);
+        CoreLog.write(LOG, level, message);
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.persistence.chain.ChainedJournal;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes everything of a graph that was given up, if the cluster has no index or its {@code GraphPruner} was broken off:
@@ -24,6 +26,8 @@ import java.util.List;
  * supervisor's thread.
  */
 final class GraphErasure {
+    private static final Logger LOG = LoggerFactory.getLogger(GraphErasure.class);
+
     private record Erased(boolean success) implements GraphCommand.Local {}
 
     private final ActorContext<GraphCommand> context;
@@ -82,7 +86,7 @@ final class GraphErasure {
             journal.forgetMark();
             lives.erased(id.value(), epoch);
             entry.erased(journal.head().number(), leavesNoEvent);
-            context.getLog().info("graph {} was deleted", id);
+            LOG.info("graph {} was deleted", id);
             tellGone();
         }
         return command instanceof Erased;

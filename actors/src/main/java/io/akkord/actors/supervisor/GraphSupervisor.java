@@ -4,13 +4,13 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.EventAdapter;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.RecoveryFailed;
 import akka.persistence.typed.SnapshotAdapter;
 import akka.persistence.typed.SnapshotCompleted;
+import akka.persistence.typed.SnapshotFailed;
 import akka.persistence.typed.SnapshotSelectionCriteria;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
@@ -21,11 +21,13 @@ import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
+import io.akkord.actors.entity.EventSourcedEntity;
 import io.akkord.actors.entity.ReplayedTimeline;
 import io.akkord.actors.entity.Snapshots;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.JournalInlineResults;
+import io.akkord.actors.membership.ActorTimers;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.JournalMeter;
 import io.akkord.api.GraphId;
@@ -42,9 +44,9 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.SupervisorMessage;
 import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.time.Timers;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.leveldb.NewHistoryJournal;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import java.util.List;
@@ -52,6 +54,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor of one durable graph: single writer of its journal. It lives on a coordinator.
@@ -63,17 +67,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, GraphEvent, GraphState> {
 
+    private static final Logger LOG = LoggerFactory.getLogger(GraphSupervisor.class);
+
     private record Next() implements GraphCommand.Local {}
 
     private record Reload() implements GraphCommand.Local {}
 
     private final ActorContext<GraphCommand> context;
     private final Backlog<GraphCommand> backlog;
-    private final TimerScheduler<GraphCommand> timers;
+    private final EventSourcedEntity<GraphCommand, GraphEvent, GraphState> entity;
+    private final ActorTimers<GraphCommand> timers;
     private final Environment environment;
     private final GraphId id;
     private final ChainedJournal<GraphEvent> journal;
-    private final boolean isNew;
+
     private final GraphErasure erasure;
     private final IndexEntry entry;
     private final Snapshots snapshots;
@@ -84,39 +91,38 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final ReplayedTimeline timeline;
     private @Nullable ActorSupervisorHost host;
     private Optional<Damage> damage = Optional.empty();
+    private Timers.Timer standingIn = Timers.Timer.NONE;
 
     /** The state includes events that the journal will never have, so no snapshot may be taken of it. */
     private boolean abandoned;
 
     private GraphSupervisor(
             ActorContext<GraphCommand> context,
-            Backlog<GraphCommand> backlog,
-            TimerScheduler<GraphCommand> timers,
             Environment environment,
-            String graphId,
+            GraphId id,
+            String history,
             ChainedJournal<GraphEvent> journal,
             boolean isNew) {
-        super(persistenceId(graphId));
+        super(PersistenceId.ofUniqueId(history));
         this.context = context;
-        this.backlog = backlog;
-        this.timers = timers;
+        this.backlog = new Backlog<>(GraphCommand.class, context.getSelf(), new Next());
+        this.entity = new EventSourcedEntity<>(context);
+        this.timers = ActorTimers.untilStopped(context, SupervisorMessage.Action::new);
         this.environment = environment;
-        this.id = new GraphId(graphId);
+        this.id = id;
         this.journal = journal;
-        this.isNew = isNew;
-
         this.inline = new JournalInlineResults(
                 context.getSystem(),
-                persistenceId(graphId).id(),
+                history,
                 environment.settings().storage().backend().readJournal());
         this.snapshots = new Snapshots(
                 context,
-                persistenceId(graphId).id(),
+                history,
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
         this.entry = new IndexEntry(context, backlog, id, environment.settings(), isNew);
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
-        this.check = new RecoveryCheck(context, environment, id, journal);
+        this.check = new RecoveryCheck(environment, id, journal);
         this.timeline =
                 new ReplayedTimeline(context.getSystem(), environment.settings().storage());
     }
@@ -150,33 +156,18 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private static Behavior<GraphCommand> readable(
             String graphId, Environment environment, EventSchema<GraphEvent> schema, boolean isNew) {
         return Behaviors.setup(context -> {
-            Backlog<GraphCommand> backlog = new Backlog<>(GraphCommand.class, context.getSelf(), new Next());
-            Behavior<GraphCommand> supervisor = Behaviors.withTimers(timers -> new GraphSupervisor(
-                            context,
-                            backlog,
-                            timers,
-                            environment,
-                            graphId,
-                            EntityJournals.open(
-                                    environment.settings().storage(),
-                                    persistenceId(graphId).id(),
-                                    schema,
-                                    environment.lives().ends()),
-                            isNew)
-                    .withoutPublishing());
-            return Behaviors.intercept(() -> backlog, supervisor);
+            GraphId id = new GraphId(graphId);
+            String history = GraphHistories.idOf(id);
+            ChainedJournal<GraphEvent> journal = EntityJournals.open(
+                    environment.settings().storage(),
+                    history,
+                    schema,
+                    environment.lives().ends());
+            // A mark without events means damage, which a recovery describes.
+            boolean isEmpty = isNew && (journal.isShared() || !journal.mayHaveSnapshot());
+            GraphSupervisor supervisor = new GraphSupervisor(context, environment, id, history, journal, isEmpty);
+            return Behaviors.intercept(() -> supervisor.backlog, supervisor.entity.start(supervisor, isEmpty));
         });
-    }
-
-    /** Akka would publish each event on its event stream, where nobody listens. */
-    @SuppressWarnings("unchecked") // Scala declares it as a behavior in a way that Java does not see.
-    private Behavior<GraphCommand> withoutPublishing() {
-        return (Behavior<GraphCommand>) createEventSourcedBehavior().withEventPublishing(false);
-    }
-
-    @Override
-    public String journalPluginId() {
-        return isNew ? NewHistoryJournal.pluginId(context.getSystem().classicSystem()) : super.journalPluginId();
     }
 
     @Override
@@ -225,7 +216,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     /** For a command with which the supervisor does not go on. */
     private Effect<GraphEvent, GraphState> instead(IndexEntry.Step step) {
         if (step == IndexEntry.Step.ANSWERED_AS_PRUNED) {
-            timers.startSingleTimer(stop(), RefusingReplies.STANDING_IN);
+            standingIn.cancel();
+            standingIn = timers.after(
+                    RefusingReplies.STANDING_IN, () -> context.getSelf().tell(stop()));
         }
         return step == IndexEntry.Step.END ? Effect().stop() : Effect().none();
     }
@@ -279,7 +272,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     /** No instruction is carried out. As after a crash, the next life tells workers, clients and the catalogue of the end. */
     private Effect<GraphEvent, GraphState> abandon(Supervisor live, UnrecordableEvent event, Exception cause) {
-        context.getLog().error("graph {}: {}", id, event.message(), cause);
+        LOG.error("graph {}: {}", id, event.message(), cause);
         abandoned = true;
         List<GraphEvent> instead = event.replacement(live.scheduler().isEnded(), System.currentTimeMillis());
         return persist(instead, recorded -> environment.lives().ends(id.value()))
@@ -349,7 +342,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     /** Of a graph that begins there is no snapshot, and to look for one takes as long as to read the journal. */
     @Override
     public Recovery recovery() {
-        return !isNew && journal.mayHaveSnapshot()
+        return journal.mayHaveSnapshot()
                 ? super.recovery()
                 : Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
     }
@@ -372,6 +365,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                         SnapshotCompleted.class,
                         (state, stored) ->
                                 snapshots.stored(stored.getSnapshotMetadata().sequenceNr()))
+                .onSignal(
+                        SnapshotFailed.class,
+                        (state, failed) ->
+                                LOG.error("a snapshot of graph {} could not be stored", id, failed.getFailure()))
                 .onSignal(RecoveryFailed.class, (state, failed) -> check.onUnreadable(failed.getFailure()))
                 .onSignal(PostStop.class, (state, stopped) -> onStopped())
                 .build();
@@ -385,7 +382,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             timeline.onEnd(persistenceId().id(), context.getSelf(), new Reload());
         }
         journal.identifyBy(() -> state.view().life());
-        Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
+        Optional<Damage> finding = journal.replayed(entity.lastSequenceNumber());
         if (!check.isDoubtful()) {
             continueFrom(state, finding);
             if (host == null) {
@@ -406,7 +403,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             return;
         }
         damage.ifPresent(found -> meter.damaged());
-        damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
+        damage.ifPresentOrElse(found -> LOG.error("graph {} is damaged: {}", id, found), () -> {
             erasure.continueEpochs(state);
             environment.lives().lives(id.value(), state.epoch());
             host = new ActorSupervisorHost(
@@ -428,6 +425,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             host.stop();
         }
 
+        timers.stop();
         meter.stop();
         timeline.close();
         journal.close();

@@ -13,9 +13,13 @@ import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.ChainedJournal;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes a graph's held events from one supervisor of this process to the next. For the supervisor's thread. */
 final class HeldEventKeeper implements HeldEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(HeldEventKeeper.class);
+
     private final ActorContext<GraphCommand> context;
     private final UncommittedEvents uncommitted;
     private final GraphId id;
@@ -47,7 +51,7 @@ final class HeldEventKeeper implements HeldEvents {
         if (left.attempts().contains(committed)) {
             uncommitted.committed(id);
         } else {
-            context.getLog().warn("graph {}: its history has changed, so its uncommitted results are dropped", id);
+            LOG.warn("graph {}: its history has changed, so its uncommitted results are dropped", id);
             uncommitted.lost(id);
         }
         return List.of();

@@ -1,8 +1,6 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.api.GraphId;
-import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.lifecycle.Supervisor;
 import io.akkord.persistence.chain.ChainedJournal;
@@ -10,20 +8,19 @@ import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.store.GraphHistories;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Compares a replayed history with what this node knows of the graph, and reports the differences. For the supervisor's thread. */
-record RecoveryCheck(
-        ActorContext<GraphCommand> context, Environment environment, GraphId id, ChainedJournal<?> journal) {
+record RecoveryCheck(Environment environment, GraphId id, ChainedJournal<?> journal) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryCheck.class);
 
     /** Whether the damage that the replay found may be gone at the next replay. */
     boolean isDoubtful() {
         boolean isDoubtful = environment.unreadable().isDoubtful(journal);
         if (isDoubtful) {
-            context.getLog()
-                    .info(
-                            "graph {} is being read again, because the problem may be temporary: {}",
-                            id,
-                            journal.damage());
+            LOG.info("graph {} is being read again, because the problem may be temporary: {}", id, journal.damage());
         }
         return isDoubtful;
     }
@@ -32,11 +29,10 @@ record RecoveryCheck(
     boolean isSuperseded(long epoch) {
         boolean isSuperseded = environment.lives().isSuperseded(id.value(), epoch);
         if (isSuperseded) {
-            context.getLog()
-                    .warn(
-                            "graph {} was taken over by another node in epoch {}, so this node no longer supervises it",
-                            id,
-                            epoch);
+            LOG.warn(
+                    "graph {} was taken over by another node in epoch {}, so this node no longer supervises it",
+                    id,
+                    epoch);
         }
         return isSuperseded;
     }
@@ -57,7 +53,7 @@ record RecoveryCheck(
 
     /** The journal plugin itself could not read; the supervisor ends, and the next one says so for a while. */
     void onUnreadable(Throwable failure) {
-        context.getLog().error("the journal of graph {} cannot be read", id, failure);
+        LOG.error("the journal of graph {} cannot be read", id, failure);
         environment
                 .unreadable()
                 .add(

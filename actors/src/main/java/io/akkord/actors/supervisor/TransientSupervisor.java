@@ -6,8 +6,8 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.entity.CheckpointOperations;
+import io.akkord.actors.membership.ActorTimers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
@@ -28,6 +28,7 @@ import java.util.List;
 public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
     private final ActorSupervisorHost host;
+    private final ActorTimers<GraphCommand> timers;
     private final GraphId id;
     private final GraphState state = new GraphState();
     private final CheckpointOperations chores;
@@ -35,12 +36,10 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
     private boolean noted;
 
-    private TransientSupervisor(
-            ActorContext<GraphCommand> context,
-            TimerScheduler<GraphCommand> timers,
-            Environment environment,
-            String graphId) {
+    private TransientSupervisor(ActorContext<GraphCommand> context, Environment environment, String graphId) {
+
         super(context);
+        timers = ActorTimers.untilStopped(context, SupervisorMessage.Action::new);
         id = new GraphId(graphId);
         NodeSettings.Storage storage = environment.settings().storage();
         chores = environment.chores();
@@ -58,8 +57,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     }
 
     public static Behavior<GraphCommand> create(String graphId, Environment environment) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new TransientSupervisor(context, timers, environment, graphId)));
+        return Behaviors.setup(context -> new TransientSupervisor(context, environment, graphId));
     }
 
     @Override
@@ -74,6 +72,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     /** Nobody else knows of its large outputs, which are files. They are gone before the id can begin again. */
     private Behavior<GraphCommand> onPostStop() {
         host.stop();
+        timers.stop();
         boolean wasNoted = noted;
         long retiring = Stragglers.mayExist(state.view()) ? state.view().life() : 0;
         chores.tidy(id, () -> {

@@ -3,26 +3,32 @@ package io.akkord.actors.worker;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.membership.ActorTimers;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.worker.slots.TaskWatch;
 import io.akkord.core.worker.state.TaskRow;
 
 /**
- * The actor that carries one task, or a run of tasks that one slot does without a pause, on the node where they were
- * placed: alive from the start to the report. It is responsive to stop and deadline while the slot is busy. A task with a deadline is the only one of its run.
+ * The actor that carries one task, or a run of tasks that one slot does without a pause, on the node where they were placed. It
+ * responds to a stop and to a deadline while the slot is busy. A task with a deadline is the only one of its run. After its report
+ * the actor may be given another run, because starting an actor costs more than a short task does.
  */
 final class TaskActor implements TaskWatch.Body {
 
     /** What a task actor understands. */
     sealed interface Message {}
 
+    /** A slot has begun this run, which may have ended already. */
+    record Carry(BodyRun run) implements Message {}
+
     /** The run is over. */
     record RunEnded() implements Message {}
 
     /** A task of the run is not wanted any more. */
     record Stop(TaskRow row) implements Message {}
+
+    /** The worker has enough idle task actors without this one. */
+    record Retire() implements Message {}
 
     private record Due(Runnable action) implements Message {}
 
@@ -39,27 +45,38 @@ final class TaskActor implements TaskWatch.Body {
         this.worker = worker;
     }
 
-    /** Carries a run that a slot has begun; it may have ended already. */
-    static Behavior<Message> create(BodyRun run, WorkerHost host, ActorRef<WorkerCommand> worker) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new TaskActor(run, host, worker).carry(context.getSelf(), timers)));
+    static Behavior<Message> create(WorkerHost host, ActorRef<WorkerCommand> worker) {
+        return Behaviors.setup(
+                context -> idle(host, worker, context.getSelf(), ActorTimers.untilStopped(context, Due::new)));
     }
 
-    private Behavior<Message> carry(ActorRef<Message> self, TimerScheduler<Message> timers) {
+    /** A stop or a timer may still come for the previous run. */
+    private static Behavior<Message> idle(
+            WorkerHost host, ActorRef<WorkerCommand> worker, ActorRef<Message> self, ActorTimers<Message> timers) {
+        return Behaviors.receiveMessage(message -> {
+            if (message instanceof Carry carry) {
+                return new TaskActor(carry.run(), host, worker).carry(self, timers);
+            }
+            return message instanceof Retire ? Behaviors.stopped() : Behaviors.same();
+        });
+    }
+
+    private Behavior<Message> carry(ActorRef<Message> self, ActorTimers<Message> timers) {
         run.onDone(() -> self.tell(RUN_ENDED));
-        TaskWatch watch = new TaskWatch(new ActorTimers<>(self, timers, Due::new), host.interruptGrace(), this);
+        TaskWatch watch = new TaskWatch(timers, host.interruptGrace(), this);
         run.row().options().deadline().ifPresent(watch::enforce);
         return Behaviors.receiveMessage(message -> {
             if (message instanceof RunEnded) {
+                timers.stop();
                 worker.tell(new WorkerMessage.BodyEnded(run));
-                return Behaviors.stopped();
+                return idle(host, worker, self, timers);
             }
             if (message instanceof Due due) {
                 due.action().run();
             } else if (message instanceof Stop stop && !watch.isInterrupted() && interrupt(stop.row())) {
                 watch.interrupted();
             }
-            return isGivenUp ? Behaviors.stopped() : Behaviors.same();
+            return isGivenUp ? Behaviors.stopped(timers::stop) : Behaviors.same();
         });
     }
 

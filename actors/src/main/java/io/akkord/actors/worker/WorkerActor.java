@@ -22,8 +22,11 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.worker.Links;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,8 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     /** So long after a leave is announced, first tasks of graphs that this worker has not heard of may still arrive. */
     private static final int TICKS_ON_THE_WAY = TickPace.TICKS_A_SECOND;
 
+    private static final int MOST_IDLE_TASK_ACTORS = 64;
+
     private final TimerScheduler<WorkerCommand> timers;
 
     private final WorkerHost host;
@@ -47,6 +52,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     private final DirectConnections lines;
     private final Map<BodyRun, ActorRef<TaskActor.Message>> taskActors = new HashMap<>();
 
+    private final Deque<ActorRef<TaskActor.Message>> idleTaskActors = new ArrayDeque<>();
     private final AtomicBoolean flushAsked = new AtomicBoolean();
 
     private boolean reportAsked;
@@ -93,16 +99,23 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
 
     private void takeOver(BodyRun run) {
         host.supply().assignment().takenOver(run);
-        spawn(run);
+        assign(run);
     }
 
-    private void spawn(BodyRun run) {
-        taskActors.put(
-                run,
-                getContext()
-                        .spawnAnonymous(
-                                TaskActor.create(run, host, getContext().getSelf()),
-                                DispatcherSelector.sameAsParent()));
+    private void assign(BodyRun run) {
+        ActorRef<TaskActor.Message> actor = idleTaskActors.isEmpty()
+                ? getContext().spawnAnonymous(TaskActor.create(host, self), DispatcherSelector.sameAsParent())
+                : idleTaskActors.pop();
+        taskActors.put(run, actor);
+        actor.tell(new TaskActor.Carry(run));
+    }
+
+    private void release(ActorRef<TaskActor.Message> actor) {
+        if (idleTaskActors.size() < MOST_IDLE_TASK_ACTORS) {
+            idleTaskActors.push(actor);
+        } else {
+            actor.tell(new TaskActor.Retire());
+        }
     }
 
     @Override
@@ -163,7 +176,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     /** A run that began while this actor started may have been taken over already. */
     private Behavior<WorkerCommand> onBodyBegun(WorkerMessage.BodyBegun begun) {
         if (!taskActors.containsKey(begun.run())) {
-            spawn(begun.run());
+            assign(begun.run());
         }
         return this;
     }
@@ -177,7 +190,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     }
 
     private Behavior<WorkerCommand> onBodyEnded(WorkerMessage.BodyEnded ended) {
-        taskActors.remove(ended.run());
+        Optional.ofNullable(taskActors.remove(ended.run())).ifPresent(this::release);
         host.locked(() -> ends.ended(ended.run()));
         askReport();
         return this;
@@ -318,7 +331,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
         self.tell(new WorkerMessage.BodyBegun(run));
     }
 
-    /** The task actor may be about to be spawned: the message comes behind the one that says so. */
+    /** The run may be about to get its task actor: the message comes behind the one that says so. */
     @Override
     public void stop(BodyRun run, TaskRow row) {
         self.tell(new WorkerMessage.StopBody(run, row));

@@ -6,6 +6,7 @@ import akka.actor.ActorRef;
 import akka.persistence.AtomicWrite;
 import akka.persistence.JournalProtocol;
 import akka.persistence.PersistentRepr;
+import com.sun.management.ThreadMXBean;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestNode;
@@ -16,19 +17,27 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.SharedVariable;
+import io.akkord.api.Step;
 import io.akkord.api.Task;
+import io.akkord.api.Workflow;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.GraphHistories;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +61,7 @@ public class CommitGateTest {
     private static WorkerHost host;
     private static TestNode node;
 
-    private record Cost(int commits, int messages) {}
+    private record Cost(int commits, int messages, int newActors, long kilobytes) {}
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -128,23 +137,42 @@ public class CommitGateTest {
 
     /** Timers add messages, and a stalled machine adds commits, so the least of several samples counts. */
     private static Cost costOf(IntSupplier work) {
-        Cost least = new Cost(Integer.MAX_VALUE, Integer.MAX_VALUE);
+        Cost least = new Cost(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
+        Set<ActorRef> known = ConcurrentHashMap.newKeySet();
         for (int sample = 0; sample < SAMPLES; sample++) {
             AtomicInteger commits = new AtomicInteger();
             AtomicInteger messages = new AtomicInteger();
+            int actors = known.size();
             ObservedMailbox.observer = (receiver, message) -> {
                 commits.addAndGet(
                         written(message).stream().anyMatch(event -> GraphHistories.isGraph(event.persistenceId()))
                                 ? 1
                                 : 0);
                 messages.addAndGet(message.getClass().getSimpleName().equals("TimerMsg") ? 0 : 1);
+                known.add(receiver);
                 return true;
             };
+            Map<Long, Long> before = allocatedByThread();
             assertThat(work.getAsInt()).isZero();
-            least = new Cost(Math.min(least.commits(), commits.get()), Math.min(least.messages(), messages.get()));
+            long bytes = allocatedByThread().entrySet().stream()
+                    .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+                    .sum();
+            least = new Cost(
+                    Math.min(least.commits(), commits.get()),
+                    Math.min(least.messages(), messages.get()),
+                    Math.min(least.newActors(), known.size() - actors),
+                    Math.min(least.kilobytes(), bytes / 1000));
         }
+        
 
         return least;
+    }
+
+    private static Map<Long, Long> allocatedByThread() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        return Arrays.stream(threads.getAllThreadIds())
+                .boxed()
+                .collect(Collectors.toMap(id -> id, threads::getThreadAllocatedBytes));
     }
 
     @Test
@@ -152,7 +180,33 @@ public class CommitGateTest {
         Cost cost = costOf(() -> node.session().compute(Task.call(CommitGateTest::down, 1)));
 
         assertThat(cost.commits()).isEqualTo(1);
-        assertThat(cost.messages()).isLessThanOrEqualTo(40);
+        assertThat(cost.messages()).isLessThanOrEqualTo(26);
+assertThat(cost.newActors()).isEqualTo(1);
+assertThat(cost.kilobytes()).isLessThanOrEqualTo(140);
+    }
+
+    @Workflow("one-step")
+    public static int oneStep(int left) {
+        return Session.current().compute(Task.call(CommitGateTest::declaredDown, left));
+    }
+
+    @Step("down")
+    public static int declaredDown(int left) {
+        return left - 1;
+    }
+
+    @Test
+    void aDeclaredWorkflowOfOneStepTakesFourCommitsAndNoNewThread() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long started = threads.getTotalStartedThreadCount();
+
+        Cost cost = costOf(() -> computeNamed(Task.call(CommitGateTest::oneStep, 1)));
+
+        assertThat(cost.commits()).isEqualTo(4);
+        assertThat(cost.messages()).isLessThanOrEqualTo(60);
+        assertThat(cost.newActors()).isEqualTo(1);
+        assertThat(cost.kilobytes()).isLessThanOrEqualTo(235);
+        assertThat(threads.getTotalStartedThreadCount() - started).isLessThan(SAMPLES);
     }
 
     @Test
@@ -160,7 +214,8 @@ public class CommitGateTest {
         Cost cost = costOf(() -> computeNamed(effect(1)));
 
         assertThat(cost.commits()).isEqualTo(2);
-        assertThat(cost.messages()).isLessThanOrEqualTo(48);
+        assertThat(cost.messages()).isLessThanOrEqualTo(32);
+assertThat(cost.kilobytes()).isLessThanOrEqualTo(150);
     }
 
     @ParameterizedTest
@@ -169,7 +224,7 @@ public class CommitGateTest {
         Cost cost = costOf(() -> computeNamed(inBody ? Task.call(CommitGateTest::body, STEPS) : chain(STEPS)));
 
         assertThat(cost.commits()).isEqualTo(2 + STEPS);
-        assertThat(cost.messages()).isLessThanOrEqualTo(52 + 16 * STEPS);
+        assertThat(cost.messages()).isLessThanOrEqualTo(32 + 14 * STEPS);
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class ChainedEventAdapter<E> extends EventAdapter<E, JournalRecord>
     private final EventSchema<E> schema;
     private final Chain chain;
     private final Runnable beforeWriting;
-    private final IdentityHashMap<E, StoredBody> encoded = new IdentityHashMap<>();
+    private final IdentityHashMap<E, StoredBody> encoded = new IdentityHashMap<>(8);
 
     /** @param beforeWriting returns when an event may be written; called for each */
     ChainedEventAdapter(EventSchema<E> schema, Chain chain, Runnable beforeWriting) {

@@ -1,6 +1,7 @@
 package io.akkord.persistence.chain;
 
 import akka.actor.ActorRef;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.persistence.AtomicWrite;
 import akka.persistence.JournalProtocol;
 import akka.persistence.PersistentRepr;
@@ -15,6 +16,12 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 public record DirectWrite(JournalProtocol.WriteMessages request, AtomicWrite events) {
 
+    /** An entity that gives this as its instance, which Akka never does, gets one {@link Confirmed} for all events of a write. */
+    public static final int CONFIRMED_AS_ONE = 0;
+
+    /** All events of a write are committed. */
+    public record Confirmed(AtomicWrite events) implements NoSerializationVerificationNeeded {}
+
     /** Empty for any other message to a journal. */
     public static Optional<DirectWrite> of(Object message) {
         return message instanceof JournalProtocol.WriteMessages request
@@ -26,6 +33,10 @@ public record DirectWrite(JournalProtocol.WriteMessages request, AtomicWrite eve
     }
 
     public void succeeded() {
+        if (request.actorInstanceId() == CONFIRMED_AS_ONE) {
+            request.persistentActor().tell(new Confirmed(events), ActorRef.noSender());
+            return;
+        }
         reply(
                 JournalProtocol.WriteMessagesSuccessful$.MODULE$,
                 event -> new JournalProtocol.WriteMessageSuccess(event, request.actorInstanceId()));

@@ -145,21 +145,18 @@ record IndexKeys(DB db) {
     }
 
     private static byte[] key(int section, long number, String graph) {
-        return ByteBuffer.allocate(LevelDbKey.LENGTH + graph.length())
-                .put(new LevelDbKey(section, number, 0).toBytes())
-                .put(graph.getBytes(StandardCharsets.US_ASCII))
-                .array();
+        return new LevelDbKey(section, number, 0).followedBy(graph);
     }
 
     private static String graph(byte[] key) {
         return new String(key, LevelDbKey.LENGTH, key.length - LevelDbKey.LENGTH, StandardCharsets.US_ASCII);
     }
 
-    private static byte[] value(long number, byte[] rest) {
-        return ByteBuffer.allocate(Long.BYTES + rest.length)
-                .putLong(number)
-                .put(rest)
-                .array();
+    static byte[] value(long number, byte[] rest) {
+        byte[] value = new byte[Long.BYTES + rest.length];
+        LevelDbKey.put(value, 0, Long.BYTES, number);
+        System.arraycopy(rest, 0, value, Long.BYTES, rest.length);
+        return value;
     }
 
     private static long number(byte[] value) {

@@ -97,6 +97,12 @@ final class LevelDbIndex implements GraphIndex {
     }
 
     @Override
+    public CompletionStage<Boolean> isUnused(GraphId graph) {
+        return run((journal, keys) -> journal.lastEvent(GraphHistories.idOf(graph)) == 0
+                && keys.name(graph.key()).isEmpty());
+    }
+
+    @Override
     public CompletionStage<Optional<StoredName>> name(GraphId graph) {
         return run((journal, keys) -> keys.name(graph.key()));
     }

@@ -25,9 +25,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
@@ -62,6 +64,7 @@ public final class LevelDbJournal extends AsyncWriteJournal {
     private record Waiting(AtomicWrite write, List<byte[]> stored, Promise<Optional<Exception>> written) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
+    private final Set<String> waitingIds = new HashSet<>();
     private final ChangedGraphs changed = new ChangedGraphs();
     private final Serialization serialization =
             SerializationExtension.get(context().system());
@@ -137,14 +140,14 @@ public final class LevelDbJournal extends AsyncWriteJournal {
 
     /** A read of one history ends the group commit only if that history is part of it. */
     void writeWaitingOf(String persistenceId) {
-        if (waiting.stream().anyMatch(each -> each.write().persistenceId().equals(persistenceId))) {
+        if (waitingIds.contains(persistenceId)) {
             writeWaiting();
         }
     }
 
     @Override
     public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-        DirectWrite.of(message).ifPresentOrElse(this::writeDirectly, () -> super.aroundReceive(receive, message));
+        DirectWrite.of(message).ifPresentOrElse(this::writeUnlessBegun, () -> super.aroundReceive(receive, message));
     }
 
     @Override
@@ -152,13 +155,13 @@ public final class LevelDbJournal extends AsyncWriteJournal {
         return ReceiveBuilder.create()
                 .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
                 .match(BeforeSync.class, hook -> numbers.beforeSync(hook.action()))
-                .match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
                 .match(LevelDbIndex.Job.class, job -> job.runIn(this))
                 .build()
                 .onMessage();
     }
 
-    private void writeNewHistory(DirectWrite write) {
+    /** An entity that took its history for empty without reading it must not overwrite one. */
+    private void writeUnlessBegun(DirectWrite write) {
         String id = write.events().persistenceId();
         if (write.events().lowestSequenceNr() == 1 && lastEvent(id) > 0) {
             write.rejected(new HistoryChangedException(id, 0));
@@ -202,6 +205,7 @@ public final class LevelDbJournal extends AsyncWriteJournal {
         }
         Waiting last = new Waiting(write, stored, Promise.apply());
         waiting.add(last);
+        waitingIds.add(write.persistenceId());
         if (waiting.size() >= MOST_AT_ONCE) {
             writeWaiting();
         }
@@ -217,10 +221,11 @@ public final class LevelDbJournal extends AsyncWriteJournal {
                                     + " tag a journal plugin of their own",
                             given.persistenceId());
         }
-        PersistentRepr event = (given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given)
-                .withTimestamp(System.currentTimeMillis());
-        return StoredMessages.bytes(event)
-                .orElseGet(() -> serialization.serialize(event).get());
+        PersistentRepr event = given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given;
+        long now = System.currentTimeMillis();
+        return StoredMessages.bytes(event, now)
+                .orElseGet(
+                        () -> serialization.serialize(event.withTimestamp(now)).get());
     }
 
     /** A failure is everybody's: it is the disk's, or LevelDB's. */
@@ -230,6 +235,7 @@ public final class LevelDbJournal extends AsyncWriteJournal {
         }
         List<Waiting> all = List.copyOf(waiting);
         waiting.clear();
+        waitingIds.clear();
         try {
             commit(all);
         } catch (IOException | RuntimeException e) {
@@ -246,14 +252,8 @@ public final class LevelDbJournal extends AsyncWriteJournal {
         try (WriteBatch batch = db.createWriteBatch()) {
             for (Waiting each : all) {
                 String id = each.write().persistenceId();
-                List<PersistentRepr> events =
-                        CollectionConverters.asJava(each.write().payload());
-                int i = 0;
-                for (PersistentRepr event : events) {
-                    histories.append(
-                            batch, id, event.sequenceNr(), each.stored().get(i++));
-                }
-                index(id, events, batch);
+                histories.append(batch, id, each.write().lowestSequenceNr(), each.stored());
+                index(id, CollectionConverters.asJava(each.write().payload()), batch);
             }
             numbers.commit(batch, durably);
         } finally {

@@ -1,6 +1,7 @@
 package io.akkord.persistence.leveldb;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A key of Akka's LevelDB journal, big-endian: number of the persistence id (4), sequence number (8), mapping id (4); Akka
@@ -44,10 +45,25 @@ record LevelDbKey(int id, long sequenceNumber, int mapping) {
     }
 
     byte[] toBytes() {
-        return ByteBuffer.allocate(LENGTH)
-                .putInt(id)
-                .putLong(sequenceNumber)
-                .putInt(mapping)
-                .array();
+        return followedBy("");
+    }
+
+    /** The bytes of this key, and then those of a text in ASCII. */
+    byte[] followedBy(String text) {
+        byte[] bytes = new byte[LENGTH + text.length()];
+        put(bytes, 0, Integer.BYTES, id);
+        put(bytes, Integer.BYTES, Long.BYTES, sequenceNumber);
+        put(bytes, Integer.BYTES + Long.BYTES, Integer.BYTES, mapping);
+        if (!text.isEmpty()) {
+            System.arraycopy(text.getBytes(StandardCharsets.US_ASCII), 0, bytes, LENGTH, text.length());
+        }
+        return bytes;
+    }
+
+    /** Writes the lowest bytes of a number, big-endian. */
+    static void put(byte[] bytes, int at, int length, long number) {
+        for (int i = 0; i < length; i++) {
+            bytes[at + i] = (byte) (number >>> (Byte.SIZE * (length - 1 - i)));
+        }
     }
 }

@@ -10,8 +10,8 @@ import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Tombstone;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,13 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
     }
 
     private Optional<JournalEntry> event(String history, long number) {
+        return stored(history, number).map(value -> entry(value, number));
+    }
+
+    private Optional<byte[]> stored(String history, long number) {
         return numbers.find(history)
                 .filter(id -> number > 0)
-                .flatMap(id -> LevelDbScan.get(db, LevelDbKey.event(id, number).toBytes()))
-                .map(value -> entry(value, number));
+                .flatMap(id -> LevelDbScan.get(db, LevelDbKey.event(id, number).toBytes()));
     }
 
     private static JournalEntry entry(byte[] value, long number) {
@@ -94,16 +97,21 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
 
     void append(WriteBatch batch, Tombstone tombstone) {
         String history = tombstone.history();
-        append(batch, history, tombstone.event().sequenceNumber(), StoredMessages.bytes(history, tombstone.event()));
+        append(
+                batch,
+                history,
+                tombstone.event().sequenceNumber(),
+                List.of(StoredMessages.bytes(history, tombstone.event())));
     }
 
-    void append(WriteBatch batch, String history, long number, byte[] stored) {
+    /** Adds events with consecutive numbers. */
+    void append(WriteBatch batch, String history, long first, List<byte[]> stored) {
         int id = numbers.find(history).orElseGet(() -> numbers.assign(history));
         numbers.invalidateCounter(history);
-        batch.put(LevelDbKey.event(id, number).toBytes(), stored);
-        batch.put(
-                LevelDbKey.counter(id).toBytes(),
-                ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        for (int i = 0; i < stored.size(); i++) {
+            batch.put(LevelDbKey.event(id, first + i).toBytes(), stored.get(i));
+        }
+        batch.put(LevelDbKey.counter(id).toBytes(), IndexKeys.value(first + stored.size() - 1, new byte[0]));
     }
 
     /** Deletes the events up to a number. Only the first one is read, so the others may be damaged. */
@@ -119,8 +127,9 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
 
     /** Whether the history ends with this very tombstone. */
     boolean endsWith(Tombstone tombstone) {
-        return event(tombstone.history(), numbers.lastEvent(tombstone.history()))
-                .filter(last -> last.record().equals(tombstone.event().record()))
+        String history = tombstone.history();
+        return stored(history, numbers.lastEvent(history))
+                .filter(last -> Arrays.equals(last, StoredMessages.bytes(history, tombstone.event())))
                 .isPresent();
     }
 

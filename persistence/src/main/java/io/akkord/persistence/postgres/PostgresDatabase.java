@@ -13,10 +13,7 @@ import io.akkord.persistence.timeline.TimelineWatch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -48,7 +45,6 @@ public final class PostgresDatabase implements Extension {
     private final GroupCommit commits;
     private final RestingEntries entries;
     private final TimelineWatch timeline;
-    private final Set<String> expectedNew = ConcurrentHashMap.newKeySet();
 
     private PostgresDatabase(ExtendedActorSystem system) {
         Config config = system.settings().config();
@@ -114,16 +110,14 @@ public final class PostgresDatabase implements Extension {
      * timeline counts as an outage.
      */
     public CompletionStage<Void> append(ChainedWrite write) {
-        forgetExpectation(write.persistenceId());
+
         entries.discard(write.persistenceId());
         return commits.append(write);
     }
 
     /** Includes deleted events, and waits for the writes in progress, which an entity that has stopped may have left. */
     public CompletionStage<Long> highestSequenceNumber(String persistenceId) {
-        if (expectedNew.remove(persistenceId)) {
-            return CompletableFuture.completedFuture(0L);
-        }
+
         return settled(persistenceId).thenCompose(settled -> storedEnd(persistenceId));
     }
 
@@ -135,14 +129,6 @@ public final class PostgresDatabase implements Extension {
 
     CompletionStage<?> settled(String persistenceId) {
         return commits.settled(persistenceId);
-    }
-
-    void expectNew(String persistenceId) {
-        expectedNew.add(persistenceId);
-    }
-
-    void forgetExpectation(String persistenceId) {
-        expectedNew.remove(persistenceId);
     }
 
     public JournalPool pool() {

@@ -82,11 +82,6 @@ public final class PostgresIndex implements GraphIndex {
     }
 
     @Override
-    public void expectNew(GraphId graph) {
-        database.expectNew(GraphHistories.idOf(graph));
-    }
-
-    @Override
     public CompletionStage<Boolean> isUnused(GraphId graph) {
         String history = GraphHistories.idOf(graph);
         Work<Boolean> query = connection ->

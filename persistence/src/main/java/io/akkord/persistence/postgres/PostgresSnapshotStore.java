@@ -2,14 +2,11 @@ package io.akkord.persistence.postgres;
 
 import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
-import akka.persistence.SnapshotProtocol;
 import akka.persistence.SnapshotSelectionCriteria;
 import akka.persistence.snapshot.japi.SnapshotStore;
 import io.akkord.persistence.chain.JournalRecordSerializer;
 import java.util.Optional;
-import scala.PartialFunction;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
 /** The snapshot store plugin for PostgreSQL. Akka creates it from the settings. */
 public final class PostgresSnapshotStore extends SnapshotStore {
@@ -31,19 +28,6 @@ public final class PostgresSnapshotStore extends SnapshotStore {
 
     private final PostgresDatabase database = PostgresDatabase.of(context().system());
     private final JournalRecordSerializer serializer = new JournalRecordSerializer();
-
-    /**
-     * A recovery that looks for a snapshot wants the real history, even if an earlier entity expected none and stopped
-     * before it asked. This is done here because an open circuit breaker skips {@link #doLoadAsync}.
-     */
-    @Override
-    public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-        if (message instanceof SnapshotProtocol.LoadSnapshot load
-                && load.criteria().maxSequenceNr() > 0) {
-            database.forgetExpectation(load.persistenceId());
-        }
-        super.aroundReceive(receive, message);
-    }
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String id, SnapshotSelectionCriteria criteria) {

@@ -16,7 +16,7 @@ public final class GraphHistories {
 
     /** As {@link #idOf(GraphId)}, by the graph's key. */
     public static String idOfKey(String key) {
-        return PREFIX + key;
+        return PREFIX.concat(key);
     }
 
     /** As {@link #idOf(GraphId)}, by the graph's name. */

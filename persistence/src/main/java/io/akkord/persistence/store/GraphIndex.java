@@ -42,13 +42,6 @@ public interface GraphIndex {
     /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
     CompletionStage<Void> used(GraphId graph, long millis);
 
-    /**
-     * Lets the next recovery of a graph find no history without reading, provided that it looks for no snapshot. A journal
-     * that takes this hint rejects the first write with a {@link HistoryChangedException} if the graph has a history or
-     * its name has a record.
-     */
-    default void expectNew(GraphId graph) {}
-
     /** Finds out by one read that a graph has neither a history nor a record of its name. False may also mean that it is unknown. */
     default CompletionStage<Boolean> isUnused(GraphId graph) {
         return CompletableFuture.completedStage(false);

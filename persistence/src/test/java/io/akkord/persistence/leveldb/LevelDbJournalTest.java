@@ -154,10 +154,10 @@ class LevelDbJournalTest {
                             new JournalRecord(new byte[] {1, 2}), 300, "graph|one", "", false, null, "writer")
                     .withTimestamp(17);
 
-            assertThat(StoredMessages.bytes(event).orElseThrow())
+            assertThat(StoredMessages.bytes(event, 17).orElseThrow())
                     .isEqualTo(
                             SerializationExtension.get(system).serialize(event).get());
-            assertThat(StoredMessages.bytes(event.withManifest("other"))).isEmpty();
+            assertThat(StoredMessages.bytes(event.withManifest("other"), 17)).isEmpty();
         } finally {
             end(system);
         }
@@ -234,7 +234,7 @@ class LevelDbJournalTest {
     }
 
     @Test
-    void aNewHistoryRecoversDuringASyncAndCannotOverwriteAnother() throws Exception {
+    void aHistoryThatWasTakenForNewCannotOverwriteOneThatIsBeingSynced() throws Exception {
         CompletableFuture<Integer> started = new CompletableFuture<>();
         ActorSystem<String> system = start(new Notes(started, new CompletableFuture<>()), "");
         CompletableFuture<Void> synced = new CompletableFuture<>();
@@ -253,14 +253,11 @@ class LevelDbJournalTest {
                 return Behaviors.same();
             });
             ActorRef entity = Adapter.toClassic(system.systemActorOf(collecting, "entity", Props.empty()));
-            ActorRef journal = Persistence.get(system)
-                    .journalFor(NewHistoryJournal.pluginId(system.classicSystem()), ConfigFactory.empty());
+            ActorRef journal = Persistence.get(system).journalFor("", ConfigFactory.empty());
 
             journal.tell(firstWrite("new", (byte) 1, entity), entity);
             assertThat(syncing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-            journal.tell(new JournalProtocol.ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "new", entity), entity);
-            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
-                    .isEqualTo(new JournalProtocol.RecoverySuccess(0));
+
             journal.tell(firstWrite("new", (byte) 2, entity), entity);
             synced.complete(null);
 

@@ -130,7 +130,7 @@ public record GraphId(String value) implements Comparable<GraphId> {
      * if it starts with a letter or digit.
      */
     public String key() {
-        return (isTransient() ? "~" : "") + encode(withoutMark(value));
+        return isTransient() ? "~" + encode(withoutMark(value)) : encode(value);
     }
 
     /** Returns whether this id belongs to a graph that has no journal. */

@@ -127,6 +127,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void oneClassUsesTheInternalsOfTypedPersistence() {
+        check(noClasses()
+                .that()
+                .resideInAPackage(ALL)
+                .and()
+                .haveNameNotMatching("io\\.akkord\\.actors\\.entity\\.EventSourcedEntity.*")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("akka.persistence.typed.internal"));
+    }
+
+    @Test
     void onlyTheLayerForOperatingSystemsNamesProcfs() throws IOException {
         List<String> readers = new ArrayList<>();
         for (var source : Project.SOURCE_FILES.entrySet()) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Versioned records as CBOR maps from field name to value. Reading is strict: an unknown, missing or null field means
@@ -32,14 +34,28 @@ public final class CborBodies {
                     StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
             .build();
 
+    private static final int MOST_KEPT_BYTES = 64 << 10;
+    private static final AtomicReference<@Nullable Output> SPARE = new AtomicReference<>();
+
     private CborBodies() {}
 
+    /** A generator costs more to make than a small record to write, so one is kept for the next record. */
+    private record Output(ByteArrayOutputStream bytes, JsonGenerator generator) {}
+
     public static byte[] write(Object record) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
-        try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
-            RecordCodec.forClass(record.getClass()).write(out, record);
+        Output out = SPARE.getAndSet(null);
+        if (out == null) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            out = new Output(bytes, FACTORY.createGenerator(bytes));
         }
-        return bytes.toByteArray();
+        RecordCodec.forClass(record.getClass()).write(out.generator(), record);
+        out.generator().flush();
+        byte[] written = out.bytes().toByteArray();
+        if (written.length <= MOST_KEPT_BYTES) {
+            out.bytes().reset();
+            SPARE.set(out);
+        }
+        return written;
     }
 
     public static <V> V read(byte[] bytes, Class<V> type) throws IOException {

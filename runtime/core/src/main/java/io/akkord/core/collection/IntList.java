@@ -5,11 +5,13 @@ import java.util.Arrays;
 /** A growing array of ints. Not safe for use by several threads. */
 public final class IntList {
 
+    private static final int[] NONE = {};
+
     private int[] values;
     private int size;
 
     public IntList() {
-        this(8);
+        values = NONE;
     }
 
     public IntList(int capacity) {
@@ -18,7 +20,7 @@ public final class IntList {
 
     public void add(int value) {
         if (size == values.length) {
-            values = Arrays.copyOf(values, size * 2);
+            values = Arrays.copyOf(values, Math.max(4, size * 2));
         }
         values[size++] = value;
     }
@@ -71,7 +73,7 @@ public final class IntList {
     }
 
     public int[] toArray() {
-        return Arrays.copyOf(values, size);
+        return size == 0 ? NONE : Arrays.copyOf(values, size);
     }
 
     /** The content as an array, leaving this list empty. */

@@ -14,13 +14,14 @@ public final class IntMap<V> {
 
     private static final int FREE = -1;
 
-    private int[] keys = new int[16];
-    private @Nullable Object[] values = new Object[16];
-    private int size;
+    /** All empty maps share these, because a graph has many maps that it never uses. */
+    private static final int[] NO_KEYS = {FREE};
 
-    public IntMap() {
-        Arrays.fill(keys, FREE);
-    }
+    private static final @Nullable Object[] NO_VALUES = {null};
+
+    private int[] keys = NO_KEYS;
+    private @Nullable Object[] values = NO_VALUES;
+    private int size;
 
     /**
      * Eight neighbours stay neighbours, which is kind to the cache; blocks of eight are scattered, since removal walks to
@@ -58,6 +59,9 @@ public final class IntMap<V> {
     public void put(int key, V value) {
         if (key < 0) {
             throw new IllegalArgumentException("the key is " + key + "; it must not be negative");
+        }
+        if (keys.length == 1) {
+            grow();
         }
         int at = find(key);
         if (keys[at] == FREE) {
@@ -106,7 +110,7 @@ public final class IntMap<V> {
     private void grow() {
         int[] oldKeys = keys;
         @Nullable Object[] oldValues = values;
-        keys = new int[oldKeys.length * 2];
+        keys = new int[Math.max(8, oldKeys.length * 2)];
         Arrays.fill(keys, FREE);
         values = new Object[keys.length];
         for (int i = 0; i < oldKeys.length; i++) {
@@ -142,8 +146,10 @@ public final class IntMap<V> {
     }
 
     public void clear() {
-        Arrays.fill(keys, FREE);
-        Arrays.fill(values, null);
-        size = 0;
+        if (size > 0) {
+            Arrays.fill(keys, FREE);
+            Arrays.fill(values, null);
+            size = 0;
+        }
     }
 }

@@ -5,12 +5,14 @@ import java.util.Arrays;
 /** A growing array of longs. Not safe for use by several threads. */
 public final class LongList {
 
-    private long[] values = new long[8];
+    private static final long[] NONE = {};
+
+    private long[] values = NONE;
     private int size;
 
     public void add(long value) {
         if (size == values.length) {
-            values = Arrays.copyOf(values, size * 2);
+            values = Arrays.copyOf(values, Math.max(2, size * 2));
         }
         values[size++] = value;
     }

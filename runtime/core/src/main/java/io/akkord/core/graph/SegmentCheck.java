@@ -83,7 +83,9 @@ public final class SegmentCheck {
     }
 
     private static int checkTable(int first, int size, String what) {
-        require(first >= 0 && first + size >= 0, "the rows of the " + what + " table exceed 31 bits");
+        if (first < 0 || first + size < 0) {
+            throw damage("the rows of the " + what + " table exceed 31 bits");
+        }
         return first + size;
     }
 
@@ -222,13 +224,17 @@ public final class SegmentCheck {
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new IllegalArgumentException("the segment is damaged: " + otherwise);
+            throw damage(otherwise);
         }
+    }
+
+    private static IllegalArgumentException damage(String what) {
+        return new IllegalArgumentException("the segment is damaged: " + what);
     }
 
     private static void require(boolean holds, String otherwise, int value) {
         if (!holds) {
-            require(false, otherwise + value);
+            throw damage(otherwise + value);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class LinkEnd<O, I> {
     private final Transmit transmit;
     private final LinkSender<Payload> sender;
     private final LinkReceiver<Payload> receiver = new LinkReceiver<>();
-    private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream partial = new ByteArrayOutputStream(0);
     private final List<O> waiting = new ArrayList<>();
 
     /**

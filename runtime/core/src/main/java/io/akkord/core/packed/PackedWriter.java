@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 public final class PackedWriter {
 
-    private byte[] bytes = new byte[256];
+    private byte[] bytes = new byte[32];
     private int size;
 
     private void reserve(int more) {

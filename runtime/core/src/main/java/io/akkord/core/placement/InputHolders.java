@@ -1,5 +1,7 @@
 package io.akkord.core.placement;
 
+import java.util.Arrays;
+
 /**
  * Who has inputs of one task, and what each saves of moving them: found in time proportional to the inputs, of which a
  * sample is taken if there are many.
@@ -9,8 +11,8 @@ final class InputHolders {
     /** Inputs of one task that are looked at; a reduce over a million inputs is placed by a sample. */
     static final int LOOKED_AT = 64;
 
-    private final int[] workers = new int[LOOKED_AT + 2];
-    private final long[] savedMicros = new long[LOOKED_AT + 2];
+    private int[] workers = {};
+    private long[] savedMicros = {};
     private int count;
     private long total;
 
@@ -37,6 +39,10 @@ final class InputHolders {
                 savedMicros[i] += micros;
                 return;
             }
+        }
+        if (count == workers.length) {
+            workers = Arrays.copyOf(workers, 2 * count + 2);
+            savedMicros = Arrays.copyOf(savedMicros, workers.length);
         }
         workers[count] = worker;
         savedMicros[count++] = micros;

@@ -91,6 +91,9 @@ final class Caller {
     }
 
     private Set<Role> withShield(Role... roles) {
+        if (shields == 0 && roles.length < 2) {
+            return Set.of(roles);
+        }
         return Stream.concat(Stream.of(roles), Stream.of(Role.SHIELDED).filter(any -> shields > 0))
                 .collect(Collectors.toUnmodifiableSet());
     }

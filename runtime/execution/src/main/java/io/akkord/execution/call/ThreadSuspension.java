@@ -73,6 +73,7 @@ public final class ThreadSuspension implements Suspension {
     public void ended(@Nullable Object value, @Nullable Throwable failure) {
         if (keepsStack()) {
             parked.ended(own());
+            own().end();
             own().handBack(value, failure);
             throw new CancellationException("the thread no longer belongs to a slot");
         }

@@ -27,6 +27,17 @@ import org.jspecify.annotations.Nullable;
 public final class WorkflowThreads {
 
     private record Method(String type, String name) {
+        /** The generated methods of a record are slow until they are fully compiled, and each wait of a workflow calls these. */
+        @Override
+        public int hashCode() {
+            return 31 * type.hashCode() + name.hashCode();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Method that && name.equals(that.name) && type.equals(that.type);
+        }
+
         boolean runsTask() {
             return type.equals("io.akkord.execution.worker.TaskCalls");
         }

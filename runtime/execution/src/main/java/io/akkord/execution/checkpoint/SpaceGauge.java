@@ -38,15 +38,20 @@ public final class SpaceGauge implements FreeSpace {
     /** The least free space of the disks on which the directories are, or will be. */
     public static SpaceGauge of(List<Path> directories, SpaceLimits limits) {
         List<File> files = directories.stream().map(SpaceGauge::existing).toList();
-        return new SpaceGauge(
-                () -> files.stream().mapToLong(File::getUsableSpace).min().orElse(Long.MAX_VALUE),
-                String.valueOf(directories.get(0)),
-                limits);
+        return new SpaceGauge(() -> leastFree(files), String.valueOf(directories.get(0)), limits);
     }
 
     /** A gauge that always shows enough. */
     public static SpaceGauge unlimited() {
         return new SpaceGauge(() -> Long.MAX_VALUE, "", SpaceLimits.NONE);
+    }
+
+    private static long leastFree(List<File> files) {
+        long least = Long.MAX_VALUE;
+        for (File file : files) {
+            least = Math.min(least, file.getUsableSpace());
+        }
+        return least;
     }
 
     private static File existing(Path directory) {

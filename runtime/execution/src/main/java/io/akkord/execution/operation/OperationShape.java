@@ -14,6 +14,7 @@ import io.akkord.api.OperationRefusedException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -37,9 +38,12 @@ enum OperationShape {
 
     /** The one interface that the object implements. */
     static OperationShape of(Operation operation, String shown) {
-        List<OperationShape> all = Arrays.stream(values())
-                .filter(shape -> shape.type.isInstance(operation))
-                .toList();
+        List<OperationShape> all = new ArrayList<>(1);
+        for (OperationShape shape : values()) {
+            if (shape.type.isInstance(operation)) {
+                all.add(shape);
+            }
+        }
         if (all.size() != 1) {
             throw new OperationRefusedException(shown + " implements several of the interfaces " + all
                     + ", which is ambiguous; implement only one");

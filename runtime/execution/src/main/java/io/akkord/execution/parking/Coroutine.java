@@ -17,6 +17,7 @@ public final class Coroutine {
     private final Semaphore go = new Semaphore(0);
     private final BlockingQueue<Turn> turns = new LinkedBlockingQueue<>();
     private volatile boolean abandoned;
+    private boolean hasEnded;
 
     public Thread thread() {
         return thread;
@@ -44,7 +45,7 @@ public final class Coroutine {
                 turn = turns.take();
             } catch (InterruptedException e) {
                 interrupted = true;
-                thread.interrupt();
+                interrupt();
             }
         }
         if (interrupted) {
@@ -61,5 +62,16 @@ public final class Coroutine {
     public void abandon() {
         abandoned = true;
         go.release();
+    }
+
+    /** The body has ended, and its thread may go on to other work, so it is not interrupted any more. */
+    public synchronized void end() {
+        hasEnded = true;
+    }
+
+    private synchronized void interrupt() {
+        if (!hasEnded) {
+            thread.interrupt();
+        }
     }
 }

@@ -2,13 +2,14 @@ package io.akkord.execution.task;
 
 import java.security.AccessController;
 import java.security.PrivilegedAction;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** A thread that runs bodies; leaves no trace of one body for the next. */
 final class Slot extends Thread {
 
     private final SlotExecutor executor;
-    private final int number;
+    private int number;
     private final boolean isForSteps;
 
     /** The step for which this thread was made, until it begins. */
@@ -59,13 +60,31 @@ final class Slot extends Thread {
         }
         begin(run);
         runBehindBoundary(run);
-        if (end()) {
-            if (!lent) {
-                executor.cameBack();
-            }
-            return false;
+        if (!end()) {
+            return true;
         }
-        return true;
+        if (!lent) {
+            executor.cameBack();
+        }
+        return lent && !isForSteps && standBy();
+    }
+
+    /** A thread that was lent to a body takes the place of the next one that is lent, which is quicker than to start another. */
+    private boolean standBy() {
+        tidy();
+        setName("akkord-spare-slot");
+        OptionalInt place = executor.awaitPlace();
+        if (place.isPresent()) {
+            reinstate(place.getAsInt());
+        }
+        return place.isPresent();
+    }
+
+    private synchronized void reinstate(int place) {
+        number = place;
+        retired = false;
+        lent = false;
+        setName("akkord-slot-" + place);
     }
 
     private @Nullable TaskRun take() throws InterruptedException {
@@ -122,7 +141,7 @@ final class Slot extends Thread {
 
     /** Starts the thread that takes the place of this one. Threads for steps are made when they are needed. */
     void replace() {
-        if (!isForSteps) {
+        if (!isForSteps && !executor.offerPlace(number)) {
             withoutCallers(() -> new Slot(executor, number)).start();
         }
     }

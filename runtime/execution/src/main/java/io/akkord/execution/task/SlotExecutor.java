@@ -1,5 +1,6 @@
 package io.akkord.execution.task;
 
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -21,6 +22,9 @@ public final class SlotExecutor implements AutoCloseable {
 
     private static final long IDLE_STEP_SECONDS = 10;
 
+    private static final long SPARE_MILLIS = 500;
+
+    private final BlockingQueue<Integer> toSpareThread = new SynchronousQueue<>();
     private final BlockingQueue<TaskRun> queue = new LinkedBlockingQueue<>();
     private final BlockingQueue<TaskRun> toIdleStepThread = new SynchronousQueue<>();
     private final AtomicInteger stepThreadsMade = new AtomicInteger();
@@ -142,6 +146,22 @@ public final class SlotExecutor implements AutoCloseable {
         return toIdleStepThread.poll(IDLE_STEP_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Gives the place of a slot to a spare thread, if one waits. */
+    boolean offerPlace(int number) {
+        return toSpareThread.offer(number);
+    }
+
+    /** Returns the number of the slot that this thread becomes, or nothing if none is offered for a while. */
+    OptionalInt awaitPlace() {
+        Thread.interrupted();
+        try {
+            Integer place = closed ? null : toSpareThread.poll(SPARE_MILLIS, TimeUnit.MILLISECONDS);
+            return place == null ? OptionalInt.empty() : OptionalInt.of(place);
+        } catch (InterruptedException e) {
+            return OptionalInt.empty();
+        }
+    }
+
     /** How many slots have nothing to run at this moment. */
     public int idleSlots() {
         return Math.max(0, idle.get() - queue.size());
@@ -170,7 +190,7 @@ public final class SlotExecutor implements AutoCloseable {
         for (int i = 0; i < slots; i++) {
             queue.add(new Wake());
         }
-        while (toIdleStepThread.offer(new Wake())) {
+        while (toIdleStepThread.offer(new Wake()) || offerPlace(0)) {
             // Each offer wakes one thread.
         }
     }

@@ -10,10 +10,10 @@ final class ContentIndex {
 
     static final int ABSENT = -1;
 
-    private long[] high = new long[16];
-    private long[] low = new long[16];
+    private long[] high = new long[2];
+    private long[] low = new long[2];
     private int size;
-    private int[] table = new int[32];
+    private int[] table = new int[4];
 
     /** The number that was added last under this hash, or {@link #ABSENT}. */
     int find(ContentHash hash) {

@@ -11,8 +11,8 @@ final class IdentityIndex {
 
     static final int ABSENT = -1;
 
-    private @Nullable Task<?>[] tasks = new Task<?>[64];
-    private int[] numbers = new int[64];
+    private @Nullable Task<?>[] tasks = new Task<?>[8];
+    private int[] numbers = new int[8];
     private int size;
 
     int get(Task<?> task) {

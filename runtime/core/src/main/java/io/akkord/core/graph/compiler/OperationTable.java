@@ -19,9 +19,9 @@ import java.util.List;
 final class OperationTable {
 
     private final ValueEncoder encoder;
-    private final IdentityHashMap<Operation, Integer> called = new IdentityHashMap<>();
-    private final IdentityHashMap<Operation, Integer> folded = new IdentityHashMap<>();
-    private final IdentityHashMap<Operation, Integer> growing = new IdentityHashMap<>();
+    private final IdentityHashMap<Operation, Integer> called = new IdentityHashMap<>(1);
+    private final IdentityHashMap<Operation, Integer> folded = new IdentityHashMap<>(1);
+    private final IdentityHashMap<Operation, Integer> growing = new IdentityHashMap<>(1);
     /** Functions that have captured something, which may be changed before they are met again. */
     private final List<Operation> capturing = new ArrayList<>();
 

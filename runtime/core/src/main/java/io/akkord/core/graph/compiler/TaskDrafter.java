@@ -28,9 +28,9 @@ final class TaskDrafter implements TaskWalk.Visitor {
     private final OperationTable operations;
     private final ValueEncoder encoder;
     private final DraftInterner interner;
-    private final Set<Task<?>> largeLiterals = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Task<?>> largeLiterals = Collections.newSetFromMap(new IdentityHashMap<>(1));
     /** Literals without a key that are tasks; in another compilation they may have other values. */
-    private final Set<Task<?>> given = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Task<?>> given = Collections.newSetFromMap(new IdentityHashMap<>(1));
 
     private final DraftArguments arguments = new DraftArguments();
 

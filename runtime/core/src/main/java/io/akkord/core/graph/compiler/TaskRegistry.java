@@ -24,7 +24,7 @@ final class TaskRegistry {
     private final ContentIndex contents = new ContentIndex();
     private final Map<String, Keyed> keys = new HashMap<>();
     /** Ids of tasks by their values, which are known here. */
-    private final IdentityHashMap<Object, Integer> values = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> values = new IdentityHashMap<>(1);
 
     private final IntColumn numbers = new IntColumn();
     private int firstOfCompilation;

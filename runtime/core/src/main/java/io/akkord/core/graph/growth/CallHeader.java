@@ -71,8 +71,12 @@ public record CallHeader(Set<Role> roles, Position position, List<Reuse> reuses,
 
     /** Returns the encoded call that consists of this header and an encoded segment. */
     public byte[] before(byte[] tasks) {
+        long bits = 0;
+        for (Role role : roles) {
+            bits |= 1L << role.ordinal();
+        }
         PackedWriter out = new PackedWriter()
-                .unsigned(roles.stream().mapToLong(role -> 1L << role.ordinal()).sum())
+                .unsigned(bits)
                 .signed(position.clockReadings())
                 .signed(position.randomValues())
                 .signed(position.timers())
@@ -100,9 +104,11 @@ public record CallHeader(Set<Role> roles, Position position, List<Reuse> reuses,
         PackedReader in = new PackedReader(behindTag(call).bytes());
         long roles = in.unsigned();
         return new CallHeader(
-                Stream.of(Role.values())
-                        .filter(role -> (roles >>> role.ordinal() & 1) != 0)
-                        .collect(Collectors.toUnmodifiableSet()),
+                roles == 0
+                        ? Set.of()
+                        : Stream.of(Role.values())
+                                .filter(role -> (roles >>> role.ordinal() & 1) != 0)
+                                .collect(Collectors.toUnmodifiableSet()),
                 new Position((int) in.signed(), (int) in.signed(), (int) in.signed()),
                 readList(in, () -> new Reuse(in.unsignedInt(), readPlace(in))),
                 readList(in, () -> readPlace(in)));
@@ -125,7 +131,8 @@ public record CallHeader(Set<Role> roles, Position position, List<Reuse> reuses,
     }
 
     private static <T> List<T> readList(PackedReader in, Supplier<T> element) {
-        return Stream.generate(element).limit(in.unsignedInt()).toList();
+        int size = in.unsignedInt();
+        return size == 0 ? List.of() : Stream.generate(element).limit(size).toList();
     }
 
     private static Place readPlace(PackedReader in) {

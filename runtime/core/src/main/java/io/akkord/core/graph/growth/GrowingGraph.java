@@ -77,7 +77,7 @@ public final class GrowingGraph implements Vertices {
      * @throws IllegalArgumentException if it does not fit; nothing has changed then
      */
     public NextSegment sent(GraphSegment segment) {
-        if (client == null && segment.operationTable().stream().noneMatch(GrowingGraph::isGrowing)) {
+        if (client == null && !isGrowing(segment)) {
             SegmentCheck.checkMerged(segment);
             for (int task : segment.merged()) {
                 merged.mark(task);
@@ -113,8 +113,13 @@ public final class GrowingGraph implements Vertices {
                 : client;
     }
 
-    private static boolean isGrowing(OperationSpec spec) {
-        return spec.kind().refersToInputs();
+    private static boolean isGrowing(GraphSegment segment) {
+        for (OperationSpec spec : segment.operationTable()) {
+            if (spec.kind().refersToInputs()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void requireNewKeys(List<String> keys) {
@@ -167,10 +172,11 @@ public final class GrowingGraph implements Vertices {
         GraphSegment segment = Growth.ofCall(tasks);
         Map<Integer, Long> reused = reused(header);
         BitSet needed = CalledTasks.needed(segment, reused::containsKey);
-        requireNewKeys(IntStream.range(0, segment.keys().size())
-                .filter(at -> needed.get(segment.keyedTasks()[at]) && !reused.containsKey(segment.keyedTasks()[at]))
-                .mapToObj(segment.keys()::get)
-                .toList());
+        for (int at = 0; at < segment.keys().size(); at++) {
+            if (needed.get(segment.keyedTasks()[at]) && !reused.containsKey(segment.keyedTasks()[at])) {
+                requireNewKeys(List.of(segment.keys().get(at)));
+            }
+        }
         merged.requireOwnEffects(id.task(), segment);
         merged.note(id.task(), segment);
         client = clientNumbers();
@@ -187,11 +193,9 @@ public final class GrowingGraph implements Vertices {
             }
             return earlier == null ? task : insteadOf(task, OperationSpec.Kind.REUSE, draft, earlier);
         });
-        calledTasks.add(
-                header,
-                IntStream.range(0, segment.taskCount())
-                        .mapToLong(index -> reused.getOrDefault(index, numbers.task(index)))
-                        .toArray());
+        long[] sources = new long[segment.taskCount()];
+        Arrays.setAll(sources, index -> reused.getOrDefault(index, numbers.task(index)));
+        calledTasks.add(header, sources);
         long answer = numbers.task(segment.outputs()[0]);
 
         numbering.add(LateTask.output(answer, null, call), draft);
@@ -204,6 +208,9 @@ public final class GrowingGraph implements Vertices {
 
     /** Returns the sources of the earlier tasks that a call reuses, by their indexes in the call. */
     private Map<Integer, Long> reused(CallHeader header) {
+        if (header.subjects().isEmpty() && header.reuses().isEmpty()) {
+            return Map.of();
+        }
         if (!Stream.concat(header.subjects().stream(), header.reuses().stream().map(CallHeader.Reuse::earlier))
                 .allMatch(calledTasks::exists)) {
             throw new IllegalArgumentException("the call refers to a task that the graph does not have");
@@ -282,16 +289,18 @@ public final class GrowingGraph implements Vertices {
             Substitution substitution) {
         segment.operationTable().forEach(spec -> numbers.addOperation(draft.operation(spec, numbers)));
         segment.optionsTable().forEach(value -> numbers.addOptions(draft.options(value)));
-        if (segment.operationTable().stream().anyMatch(spec -> spec.kind().chooses())) {
-            numbering.constituents.keepFromNowOn();
+        for (OperationSpec spec : segment.operationTable()) {
+            if (spec.kind().chooses()) {
+                numbering.constituents.keepFromNowOn();
+            }
         }
         int keyed = 0;
         for (int i = 0; i < segment.taskCount(); i++) {
             boolean hasKey =
                     keyed < segment.keyedTasks().length && segment.keyedTasks()[keyed] == segment.firstTask() + i;
-            long[] inputs = Arrays.stream(segment.inputs(), segment.inputOffsets()[i], segment.inputOffsets()[i + 1])
-                    .mapToLong(numbers::task)
-                    .toArray();
+            int from = segment.inputOffsets()[i];
+            long[] inputs = new long[segment.inputOffsets()[i + 1] - from];
+            Arrays.setAll(inputs, at -> numbers.task(segment.inputs()[from + at]));
             LateTask task = substitution.of(
                     i,
                     new LateTask(

@@ -2,6 +2,7 @@ package io.akkord.core.graph.growth;
 
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.collection.LongList;
 import io.akkord.core.graph.CompiledGraph;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -78,9 +79,11 @@ final class Numbering {
     /** Gives a task its number, or has it wait; where its result comes from. */
     long add(LateTask task, SegmentDraft draft) {
         int id = placed.size();
-        task.missing = (int) Arrays.stream(task.inputs)
-                .filter(input -> !ValueSource.isKnown(follow(input)))
-                .count();
+        int missing = 0;
+        for (long input : task.inputs) {
+            missing += ValueSource.isKnown(follow(input)) ? 0 : 1;
+        }
+        task.missing = missing;
         if (task.missing == 0 && task.choice == null) {
             return place(task, draft);
         }
@@ -142,9 +145,8 @@ final class Numbering {
     }
 
     private int place(LateTask task, SegmentDraft draft) {
-        int[] inputs = Arrays.stream(task.inputs)
-                .mapToInt(input -> (int) follow(input))
-                .toArray();
+        int[] inputs = new int[task.inputs.length];
+        Arrays.setAll(inputs, at -> (int) follow(task.inputs[at]));
         if (task.isOutput()) {
             if (task.name == null) {
                 if (task.call != CallTable.NONE) {
@@ -158,11 +160,13 @@ final class Numbering {
         }
         int number = draft.task(task, inputs);
         merged.add(number, task.parent, task.merged);
-        constituents.add(
-                number,
-                Arrays.stream(task.inputs)
-                        .filter(input -> follow(input) != input)
-                        .toArray());
+        LongList replaced = new LongList();
+        for (long input : task.inputs) {
+            if (follow(input) != input) {
+                replaced.add(input);
+            }
+        }
+        constituents.add(number, replaced.toArray());
         growers.set(number, draft.kind(task.operation, graph).grows());
         if (task.call != CallTable.NONE) {
             calls.addTask(task.call, number);

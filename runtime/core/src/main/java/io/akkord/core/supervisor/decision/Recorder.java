@@ -198,8 +198,8 @@ public final class Recorder {
 
     public Decision take() {
         Decision decision = new Decision(List.copyOf(events), List.copyOf(instructions));
-        events = new ArrayList<>();
-        instructions = new ArrayList<>();
+        events = events.isEmpty() ? events : new ArrayList<>();
+        instructions = instructions.isEmpty() ? instructions : new ArrayList<>();
         return decision;
     }
 }

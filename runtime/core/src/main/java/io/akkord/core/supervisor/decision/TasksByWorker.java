@@ -5,6 +5,7 @@ import io.akkord.core.supervisor.state.TaskTable;
 import java.util.BitSet;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Tasks to be named to workers, gathered for each and told in ascending order of worker numbers. */
 public final class TasksByWorker {
@@ -16,10 +17,10 @@ public final class TasksByWorker {
 
     private final TreeMap<Integer, IntList> tasks = new TreeMap<>();
     private int lastWorker = TaskTable.NO_WORKER;
-    private IntList last = new IntList();
+    private @Nullable IntList last;
 
     public void add(int worker, int task) {
-        if (worker != lastWorker) {
+        if (last == null || worker != lastWorker) {
             last = tasks.computeIfAbsent(worker, w -> new IntList());
             lastWorker = worker;
         }

@@ -43,7 +43,9 @@ final class DispatchBatch {
         final TreeMap<Integer, DispatchColumns> messages = new TreeMap<>();
         final SourceUpdates moves;
         int lastWorker = TaskTable.NO_WORKER;
-        DispatchColumns last = new DispatchColumns();
+
+        @Nullable
+        DispatchColumns last;
 
         Columns(GraphView state) {
             moves = new SourceUpdates(state);
@@ -51,7 +53,7 @@ final class DispatchBatch {
 
         /** Rows for a worker; mostly the one of the row before. */
         DispatchColumns message(int worker) {
-            if (worker != lastWorker) {
+            if (last == null || worker != lastWorker) {
                 last = messages.computeIfAbsent(worker, w -> new DispatchColumns());
                 lastWorker = worker;
             }

@@ -41,7 +41,7 @@ final class Expiry {
             position = retention.ended(graph.scheduler().taskCount());
         }
         Duration next = pause;
-        Duration twice = pause.multipliedBy(2);
+        Duration twice = pause.plus(pause);
         if (twice.compareTo(LAST_PAUSE) <= 0 && twice.compareTo(linger()) < 0) {
             pause = twice;
         }

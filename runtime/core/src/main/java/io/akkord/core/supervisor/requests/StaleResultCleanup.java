@@ -36,6 +36,8 @@ public final class StaleResultCleanup {
         if (isUnderWay()) {
             return held.add(command);
         }
+        // No earlier graph can have had an id that was just generated.
+        isClear |= command instanceof GraphCommand.NewGraph;
         if (isClear
                 || !ClientChanges.isOfSubmission(command)
                 || graph.scheduler().isBegun()

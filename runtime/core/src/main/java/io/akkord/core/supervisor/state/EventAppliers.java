@@ -41,6 +41,7 @@ final class EventAppliers {
         on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
         on(GraphEvent.TasksDispatched.class, rows::dispatched);
         on(GraphEvent.TasksCompleted.class, rows::completed);
+        on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
         on(GraphEvent.GraphCompleted.class, lifecycle::ended);
     }
 
@@ -62,7 +63,7 @@ final class EventAppliers {
                 run -> truth.waits.requestRun(run.signal(), run.tasks()));
 
         on(GraphEvent.GraphExtended.class, segments::extended);
-        on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
+
         on(GraphEvent.GraphSealed.class, segments::sealed);
         on(GraphEvent.CodeAccepted.class, accepted -> truth.code.accept(truth.graph, accepted));
 

@@ -42,7 +42,7 @@ public final class CodeCheck {
                 lostLambdas.set(first + i, CodeFingerprint.isLost(spec, present[i]));
                 rows.add(first + i);
                 fingerprints.add(present[i]);
-            } else if (Arrays.stream(spec.steps()).anyMatch(changed::get)) {
+            } else if (!changed.isEmpty() && Arrays.stream(spec.steps()).anyMatch(changed::get)) {
                 changed.set(first + i);
             }
         }
@@ -54,7 +54,7 @@ public final class CodeCheck {
 
     /** Returns the rows of lambdas that are not found here, once for each comparison. */
     public int[] takeLostLambdas() {
-        int[] rows = lostLambdas.stream().toArray();
+        int[] rows = lostLambdas.isEmpty() ? new int[0] : lostLambdas.stream().toArray();
         lostLambdas.clear();
         return rows;
     }

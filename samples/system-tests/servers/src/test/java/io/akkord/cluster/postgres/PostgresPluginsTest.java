@@ -7,11 +7,15 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import akka.persistence.AbstractPersistentActor;
+import akka.persistence.AtomicWrite;
 import akka.persistence.DeleteMessagesSuccess;
-import akka.persistence.Recovery;
-import akka.persistence.SnapshotSelectionCriteria;
+import akka.persistence.JournalProtocol;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentEnvelope;
+import akka.persistence.PersistentRepr;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.PersistenceQuery;
 import akka.stream.javadsl.Sink;
@@ -39,11 +43,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import scala.jdk.javaapi.CollectionConverters;
 
 /** What entities and queries can rely on when their journal is in PostgreSQL. */
 @Timeout(60)
@@ -64,23 +70,17 @@ class PostgresPluginsTest {
     /** Persists a record, deletes up to a number, and answers a text with the numbers that it has replayed. */
     private static final class Entity extends AbstractPersistentActor {
         private final String graph;
-        private final SnapshotSelectionCriteria snapshots;
+
         private final List<Long> replayed = new ArrayList<>();
         private ActorRef asker;
 
-        Entity(String graph, SnapshotSelectionCriteria snapshots) {
+        Entity(String graph) {
             this.graph = graph;
-            this.snapshots = snapshots;
         }
 
         @Override
         public String persistenceId() {
             return GraphHistories.idOf(graph);
-        }
-
-        @Override
-        public Recovery recovery() {
-            return Recovery.create(snapshots);
         }
 
         @Override
@@ -131,13 +131,6 @@ class PostgresPluginsTest {
         ask("compacted", 3L);
         assertThat(beginOptimistically("compacted")).isInstanceOf(HistoryChangedException.class);
         assertThat(ask("compacted", "replayed")).isEqualTo(numbers(4, 5));
-    }
-
-    @Test
-    void anUnusedExpectationDoesNotHideAHistoryFromAFullRecovery() {
-        write("existing", 2).join();
-        index.expectNew(new GraphId("existing"));
-        assertThat(ask("existing", "replayed")).isEqualTo(numbers(1, 2));
     }
 
     @Test
@@ -223,17 +216,32 @@ class PostgresPluginsTest {
         return connection;
     }
 
-    private Object beginOptimistically(String graph) {
-        index.expectNew(new GraphId(graph));
-        return ask(graph, SnapshotSelectionCriteria.none(), records(graph, 1).get(0));
+    /** Writes a first event without a recovery, and returns its number or the cause of its rejection. */
+    private static Object beginOptimistically(String graph) {
+        PersistentRepr event = PersistentRepr.apply(
+                records(graph, 1).get(0), 1, GraphHistories.idOf(graph), "", false, ActorRef.noSender(), "writer");
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
+        ActorRef entity = Adapter.toClassic(Adapter.spawnAnonymous(SYSTEM, Behaviors.receiveMessage(reply -> {
+            if (reply instanceof JournalProtocol.WriteMessageSuccess written) {
+                outcome.complete(written.persistent().sequenceNr());
+            } else if (reply instanceof JournalProtocol.WriteMessageRejected rejected) {
+                outcome.complete(rejected.cause());
+            }
+            return Behaviors.same();
+        })));
+        List<PersistentEnvelope> writes = List.of(AtomicWrite.apply(event));
+        Persistence.get(SYSTEM)
+                .journalFor("", ConfigFactory.empty())
+                .tell(
+                        new JournalProtocol.WriteMessages(
+                                CollectionConverters.asScala(writes).toList(), entity, 1),
+                        entity);
+        return Results.await(outcome.orTimeout(1, TimeUnit.MINUTES));
     }
 
     private static Object ask(String graph, Object message) {
-        return ask(graph, SnapshotSelectionCriteria.latest(), message);
-    }
 
-    private static Object ask(String graph, SnapshotSelectionCriteria snapshots, Object message) {
-        ActorRef entity = SYSTEM.actorOf(Props.create(Entity.class, () -> new Entity(graph, snapshots)));
+        ActorRef entity = SYSTEM.actorOf(Props.create(Entity.class, () -> new Entity(graph)));
         return Results.await(Patterns.ask(entity, message, Duration.ofMinutes(1)));
     }
 
