@@ -32,6 +32,7 @@ import io.akkord.samples.bench.steps.StepsCommand;
 import io.akkord.samples.bench.stream.StreamBenchCommand;
 import io.akkord.samples.bench.table.DeltaBenchCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
+import io.akkord.samples.bench.table.TpchPeersCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,6 +53,7 @@ final class BenchCommand implements Runnable {
                 .add("array", () -> new ArrayBenchCommand(terminal))
                 .add("delta", () -> new DeltaBenchCommand(terminal))
                 .add("tables", () -> new TableBenchCommand(terminal))
+                .add("tpch-peers", () -> new TpchPeersCommand(terminal))
                 .add("bag", () -> new BagBenchCommand(terminal))
                 .add("exchange", () -> new ExchangeBenchCommand(terminal))
                 .add("stream", () -> new StreamBenchCommand(terminal))

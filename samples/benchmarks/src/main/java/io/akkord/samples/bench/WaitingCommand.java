@@ -9,6 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.Workflow;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.ProgressBar;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,8 +103,10 @@ public final class WaitingCommand implements Callable<Integer> {
                 ProcessCluster.start(Plan.of(directory.path(), 1).withFlags(JvmFlags.AS_LAUNCHED))) {
             // The first session of this process loads its classes, which is no part of a coordinator's start.
             cluster.connect().close();
+            terminal.say("restarting with an empty journal");
             Restarted empty = restart(cluster, "probe-empty");
             fill(cluster);
+            terminal.say("restarting with the waiting graphs");
             Restarted full = restart(cluster, "probe-full");
             report(empty, full, signalMillis(cluster), directory);
         }
@@ -174,8 +178,13 @@ public final class WaitingCommand implements Callable<Integer> {
     }
 
     private void fill(ProcessCluster cluster) throws Exception {
-        try (Session akkord = cluster.connect()) {
-            Submitters.run(SUBMITTERS, graphs, number -> akkord.submit(name(number), waiting(name(number))));
+        AtomicInteger submitted = new AtomicInteger();
+        try (Session akkord = cluster.connect();
+                ProgressBar bar = terminal.progress("graphs", graphs)) {
+            Submitters.run(SUBMITTERS, graphs, number -> {
+                akkord.submit(name(number), waiting(name(number)));
+                bar.update(submitted.incrementAndGet());
+            });
             if (style == Style.METHOD) {
                 awaitUnloading(akkord);
             }

@@ -1,5 +1,6 @@
 package io.akkord.samples.tpch;
 
+import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.samples.support.GeneratedFiles;
@@ -31,9 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables and queries of TPC-H, as Trino's generator has them. */
 public final class Tpch {
-    static final int QUERIES = 22;
-    static final List<String> TABLES =
+    public static final int QUERIES = 22;
+    public static final List<String> TABLES =
             TpchTable.getTables().stream().map(TpchTable::getTableName).toList();
+
+    private static final double LEAST_SCALE = 0.001;
 
     /** Comments are cut out of one text, which takes seconds to make; below scale 1 it is shorter. */
     private static final int TEXT_BYTES = 300 << 20;
@@ -43,7 +46,7 @@ public final class Tpch {
     private Tpch() {}
 
     /** As one statement: a view that it begins with becomes a common table expression. */
-    static String query(int number) throws IOException {
+    public static String query(int number) throws IOException {
         try (InputStream in = TpchTable.class.getResourceAsStream("queries/q" + number + ".sql")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replaceAll("--.*", "")
@@ -52,9 +55,17 @@ public final class Tpch {
         }
     }
 
-    /** A folder of Parquet files for each table. */
-    static GeneratedFiles files(Path folder, double scale) throws IOException {
-        GeneratedFiles files = new GeneratedFiles(folder, "TPC-H of scale " + scale);
+    /** @throws SettingsException if no data can be generated at this scale */
+    public static void requireScale(double scale) {
+        if (!Double.isFinite(scale) || scale < LEAST_SCALE) {
+            throw new SettingsException("--scale is " + scale + "; give " + LEAST_SCALE + " or more");
+        }
+    }
+
+    /** A folder of Parquet files for each table, in the given folder or else in the usual one. */
+    public static GeneratedFiles files(@Nullable Path folder, double scale) throws IOException {
+        GeneratedFiles files =
+                new GeneratedFiles(GeneratedFiles.folder(folder, "tpch-" + scale), "TPC-H of scale " + scale);
         for (String table : TABLES) {
             IntStream.range(0, parts(table, scale))
                     .forEach(part -> files.add(

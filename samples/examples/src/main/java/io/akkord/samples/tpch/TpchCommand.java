@@ -7,7 +7,6 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.samples.support.Footprint;
-import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
@@ -37,7 +36,6 @@ import picocli.CommandLine.Option;
             "The exit code is 0 only if all results are correct."
         })
 public final class TpchCommand implements Callable<Integer> {
-    private static final double LEAST_SCALE = 0.001;
 
     private final Terminal terminal;
 
@@ -98,8 +96,7 @@ public final class TpchCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         check();
         RunDirectory directory = run.directory("tpch");
-        Path files =
-                Tpch.files(GeneratedFiles.folder(data, "tpch-" + scale), scale).make(directory, terminal);
+        Path files = Tpch.files(data, scale).make(directory, terminal);
         terminal.say("tpch  scale " + scale + " on " + workers + " workers   journal: " + directory.path());
         TpchReport report = new TpchReport(only, expected(files), terminal);
         TpchCluster cluster = new TpchCluster(
@@ -128,9 +125,7 @@ public final class TpchCommand implements Callable<Integer> {
         Options.requireAtLeast("--workers", workers, 1);
         Options.requireAtLeast("--kills", kills, 0);
         Options.requireAtLeast("--warm", warm, 0);
-        if (!Double.isFinite(scale) || scale < LEAST_SCALE) {
-            throw new SettingsException("--scale is " + scale + "; give " + LEAST_SCALE + " or more");
-        }
+        Tpch.requireScale(scale);
         if (only.stream().anyMatch(number -> number < 1 || number > Tpch.QUERIES)) {
             throw new SettingsException("--only is " + only + "; give numbers from 1 to " + Tpch.QUERIES);
         }

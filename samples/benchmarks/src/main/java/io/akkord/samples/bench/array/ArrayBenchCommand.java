@@ -1,20 +1,25 @@
 package io.akkord.samples.bench.array;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.array.ArrayBench.Outcome;
+import io.akkord.samples.bench.compare.PeerOptions;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.RunDirectory;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -70,6 +75,9 @@ public final class ArrayBenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints the results as JSON, with one object per line.")
     private boolean json;
 
+    @Mixin
+    private PeerOptions peers = new PeerOptions();
+
     public ArrayBenchCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -83,10 +91,11 @@ public final class ArrayBenchCommand implements Callable<Integer> {
         List<ArrayCase> cases = cases();
         int slots = workers == 0 ? Runtime.getRuntime().availableProcessors() : workers;
         RunDirectory directory = RunDirectory.create("array", runsIn);
+        List<JsonNode> theirs = measurePeers(cases, slots, directory);
         try (Place place = workers == 0 ? Place.here(directory.path()) : Place.onProcesses(directory.path(), workers)) {
             ArrayBench bench = new ArrayBench(place.session(), terminal, warm, runs, scale, slots);
             for (ArrayCase what : cases) {
-                report(bench.measure(what), slots);
+                report(bench.measure(what), slots, theirs);
             }
         }
         return ExitCode.OK;
@@ -109,7 +118,37 @@ public final class ArrayBenchCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private void report(Outcome outcome, int slots) {
+    private List<JsonNode> measurePeers(List<ArrayCase> cases, int slots, RunDirectory directory)
+            throws IOException, InterruptedException {
+        List<String> arguments = List.of(
+                "--cases="
+                        + String.join(",", cases.stream().map(ArrayCase::word).toList()),
+                "--scale=" + scale,
+                "--slots=" + slots,
+                "--warm=" + warm,
+                "--runs=" + runs);
+        return peers.lines("dask_arrays.py", arguments, directory, terminal);
+    }
+
+    /** The peers draw other random numbers, so only the times are compared. */
+    private List<Json> compare(Outcome outcome, List<JsonNode> theirs) {
+        List<Json> all = new ArrayList<>();
+        for (JsonNode line : theirs) {
+            if (line.path("case").asText().equals(outcome.what().word())) {
+                String system = line.path("system").asText();
+                double seconds = line.path("seconds").asDouble(Double.NaN);
+                double ratio = seconds / outcome.seconds();
+                terminal.say(String.format(Locale.ROOT, "  %-10s %8.3f s, %.1f times ours", system, seconds, ratio));
+                all.add(Json.object()
+                        .put("system", system)
+                        .put("seconds", seconds)
+                        .put("ratio", ratio));
+            }
+        }
+        return all;
+    }
+
+    private void report(Outcome outcome, int slots, List<JsonNode> theirs) {
         double operations = outcome.what().operations() / scale / scale / scale;
         terminal.say(String.format(
                 Locale.ROOT,
@@ -124,6 +163,7 @@ public final class ArrayBenchCommand implements Callable<Integer> {
                                 operations / outcome.seconds() / 1e9,
                                 outcome.ratioToDirect()),
                 outcome.what().title()));
+        List<Json> compared = compare(outcome, theirs);
         if (json) {
             Json line = Json.object()
                     .put("case", outcome.what().word())
@@ -141,7 +181,7 @@ public final class ArrayBenchCommand implements Callable<Integer> {
                         .put("directCpuSeconds", outcome.direct().cpuSeconds())
                         .put("cpuRatioToDirect", outcome.cpuRatioToDirect());
             }
-            terminal.data(line);
+            terminal.data(line.put("peers", compared));
         }
     }
 }

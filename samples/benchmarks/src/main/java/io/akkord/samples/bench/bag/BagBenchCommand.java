@@ -68,7 +68,7 @@ public final class BagBenchCommand implements Callable<Integer> {
         RunDirectory directory = run.directory("bag");
         Path data = generate(directory);
         Path text = data.resolve(CASE + "/00.txt");
-        DataPeers.Figures theirs = peers.measure(data, List.of(CASE), bench.warm(), bench.runs(), directory);
+        DataPeers.Figures theirs = peers.measure(data, List.of(CASE), bench, directory, terminal);
         List<Pair<String, Long>> expected = countPlainly(text);
         try (Place place = bench.place(directory)) {
             boolean right = measure(

@@ -6,6 +6,7 @@ import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.Medians;
+import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.RunDirectory;
@@ -41,7 +42,7 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--peers",
             paramLabel = "DIR",
             description = "Specifies the directory of the Dask scripts. Default: ${DEFAULT-VALUE}.")
-    private Path peers = Path.of("..", "shared", "peers");
+    private Path peers = Path.of(PeerOptions.OF_CHECKOUT);
 
     @Option(
             names = "--python",
@@ -53,15 +54,16 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             description = "Selects cases from merge, tree, stencil, latency, metg and images. By default all cases run"
-                    + " except metg, which takes minutes, and images, which needs the input data of the Dask scripts.")
+                    + " except metg and images, which take minutes.")
     private List<String> only = new ArrayList<>(List.of("merge", "tree", "stencil", "latency"));
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "${env:PEERS_DATA}",
-            description = "Specifies the directory with the input data of the Dask scripts. Default: PEERS_DATA, or the"
-                    + " subdirectory data of --peers.")
+            description =
+                    "Sets the directory whose subdirectory images has the input of the images case. Missing images are"
+                            + " generated. Default: PEERS_DATA, or a directory in .akkord/data.")
     private @Nullable Path data;
 
     @Option(names = "--tasks", description = "Sets the number of tasks in the merge case. Default: ${DEFAULT-VALUE}.")
@@ -103,7 +105,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
         List<Duel> chosen = chosen();
         RunDirectory directory = run.directory("compare");
-        PeerRun theirs = new PeerRun(peers, data(), python, directory.path().resolve("peers.log"));
+        PeerRun theirs = new PeerRun(peers, python, PeerOptions.log(directory), terminal);
         OurRun ours = new OurRun(benchmarks, directory.path(), warmSeconds);
         terminal.say("compare  " + String.join(", ", only) + ", " + rounds + " rounds   files: " + directory.path());
         int failed = 0;
@@ -119,7 +121,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private Path data() {
-        return data == null ? peers.resolve("data") : data;
+        return GeneratedFiles.folder(data, "compare").toAbsolutePath();
     }
 
     private List<Duel> chosen() {
@@ -143,6 +145,14 @@ public final class CompareCommand implements Callable<Integer> {
             peerFigures.add(peer);
             ourFigures.add(our);
             ratios.add(duel.ratio(peer, our));
+            terminal.say(String.format(
+                    Locale.ROOT,
+                    "  %s, round %d of %d: Dask %,.1f, Akkord %,.1f",
+                    duel.name(),
+                    round + 1,
+                    rounds,
+                    peer,
+                    our));
         }
         terminal.say(String.format(
                 Locale.ROOT,

@@ -76,7 +76,7 @@ public final class DataPeers {
     }
 
     /** None unless peers were named. */
-    public Figures measure(Path data, List<String> cases, int warm, int runs, RunDirectory run)
+    public Figures measure(Path data, List<String> cases, DataBench bench, RunDirectory run, Terminal terminal)
             throws IOException, InterruptedException {
         if (cases.isEmpty()) {
             return new Figures(List.of(), agreement);
@@ -84,8 +84,8 @@ public final class DataPeers {
         List<String> arguments = List.of(
                 "--data=" + data.toAbsolutePath(),
                 "--cases=" + String.join(",", cases),
-                "--warm=" + warm,
-                "--runs=" + runs);
-        return new Figures(peers.lines(script, arguments, data, run), agreement);
+                "--warm=" + bench.warm(),
+                "--runs=" + bench.runs());
+        return new Figures(peers.lines(script, arguments, run, terminal), agreement);
     }
 }

@@ -43,7 +43,7 @@ record Duel(
                 new Duel(
                         "merge",
                         "dask_overheads.py",
-                        List.of("--work", "merge", "--n", Integer.toString(tasks), "--runs", "1"),
+                        List.of("--work=merge", "--size=" + tasks),
                         "tasks_per_s",
                         "merge",
                         plus(processes, "--tasks=" + tasks),
@@ -53,7 +53,7 @@ record Duel(
                 new Duel(
                         "tree",
                         "dask_overheads.py",
-                        List.of("--work", "tree", "--depth", Integer.toString(depth), "--runs", "1"),
+                        List.of("--work=tree", "--size=" + depth),
                         "tasks_per_s",
                         "tree",
                         plus(processes, "--depth=" + (depth + 1)),
@@ -61,8 +61,8 @@ record Duel(
                         true),
                 new Duel(
                         "stencil",
-                        "taskbench_dask.py",
-                        stencil(steps, "--iters", "0", "--runs", "1"),
+                        "dask_overheads.py",
+                        List.of("--work=stencil", "--size=" + steps),
                         "tasks_per_s",
                         "taskbench",
                         plus(processes, "--width=16", "--steps=" + steps, "--kernel=empty"),
@@ -71,7 +71,7 @@ record Duel(
                 new Duel(
                         "latency",
                         "dask_overheads.py",
-                        List.of("--work", "latency"),
+                        List.of("--work=latency"),
                         "median_us",
                         "latency",
                         processes,
@@ -79,27 +79,23 @@ record Duel(
                         false),
                 new Duel(
                         "metg",
-                        "taskbench_dask.py",
-                        stencil(steps, "--metg"),
+                        "dask_overheads.py",
+                        List.of("--work=metg", "--size=" + steps),
                         "metg50_us",
                         "taskbench",
                         plus(processes, "--width=16", "--steps=" + steps, "--metg"),
                         "metgMicros",
                         false),
-                // The peer's last answer is that with one task an image. Ours is recorded, as it writes files.
+                // The peer runs first and generates the images. Our graph is recorded, as it writes files.
                 new Duel(
                         "images",
-                        "dask_data.py",
-                        List.of("--work", "images", "--libs", "cv2", "--runs", "1"),
+                        "dask_images.py",
+                        List.of("--images=" + data.resolve("images")),
                         "seconds",
                         "images",
                         List.of("--workers=2", "--runs=3", "--in=" + data.resolve("images")),
                         "seconds",
                         false));
-    }
-
-    private static List<String> stencil(int steps, String... more) {
-        return plus(List.of("--pattern", "stencil_1d", "--width", "16", "--steps", Integer.toString(steps)), more);
     }
 
     private static List<String> plus(List<String> some, String... more) {

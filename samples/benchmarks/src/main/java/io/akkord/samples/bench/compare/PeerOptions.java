@@ -1,6 +1,7 @@
 package io.akkord.samples.bench.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.support.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Option;
 /** The options that say whether other systems are measured, where their scripts are, and which Python runs them. */
 public final class PeerOptions {
 
-    private static final String OF_CHECKOUT = "samples/benchmarks/peers";
+    static final String OF_CHECKOUT = "samples/benchmarks/peers";
 
     @Option(
             names = "--peers",
@@ -38,11 +39,12 @@ public final class PeerOptions {
     }
 
     /** Runs a script and returns its lines of JSON. Without {@code --peers}, nothing runs and the list is empty. */
-    public List<JsonNode> lines(String script, List<String> arguments, Path data, RunDirectory run)
+    public List<JsonNode> lines(String script, List<String> arguments, RunDirectory run, Terminal terminal)
             throws IOException, InterruptedException {
         if (peers == null) {
             return List.of();
         }
-        return new PeerRun(peers, data, python, log(run)).lines(script, arguments);
+        terminal.say("Measuring other systems with " + script + ", whose messages go to " + log(run));
+        return new PeerRun(peers, python, log(run), terminal).lines(script, arguments);
     }
 }

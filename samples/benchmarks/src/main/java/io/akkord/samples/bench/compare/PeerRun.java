@@ -3,6 +3,8 @@ package io.akkord.samples.bench.compare;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.api.AkkordException;
+import io.akkord.cluster.cli.output.Terminal;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,21 +19,21 @@ public final class PeerRun {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final Path peers;
-    private final Path data;
+
     private final String python;
     private final Path log;
+    private final Terminal terminal;
 
     /**
      * @param peers folder of the scripts
-     * @param data what some of them work on
      * @param python that has the peers' packages
      * @param log what the scripts say to people
      */
-    PeerRun(Path peers, Path data, String python, Path log) {
+    PeerRun(Path peers, String python, Path log, Terminal terminal) {
         this.peers = peers;
-        this.data = data;
         this.python = python;
         this.log = log;
+        this.terminal = terminal;
     }
 
     /** @throws AkkordException if the script fails or does not give the field */
@@ -58,13 +60,27 @@ public final class PeerRun {
         command.addAll(arguments);
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().put("PEERS_QUIET_WAIT", "0");
-        builder.environment().put("PEERS_DATA", data.toString());
+        // A cache beside the scripts would count as a changed source, and the launcher would build again.
+        builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
         // Otherwise its workers have two tasks each at a time, which costs it four fifths of its rate.
         builder.environment().putIfAbsent("DASK_DISTRIBUTED__SCHEDULER__WORKER_SATURATION", "inf");
         Process process = start(builder);
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Answer(command, process.waitFor(), answer);
+        StringBuilder answer = new StringBuilder();
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                answer.append(line).append('\n');
+                objects(line).forEach(this::sayProgress);
+            }
+        }
+        return new Answer(command, process.waitFor(), answer.toString());
+    }
+
+    private void sayProgress(JsonNode line) {
+        if (line.has("system")) {
+            terminal.say(("  measured " + line.path("system").asText() + " "
+                            + line.path("case").asText())
+                    .stripTrailing());
+        }
     }
 
     private Process start(ProcessBuilder builder) {

@@ -145,14 +145,13 @@ public final class InferenceBenchCommand implements Callable<Integer> {
         if (!peers.isWanted()) {
             return Optional.empty();
         }
-        terminal.say("Measuring Ray Data, which reports each run in " + PeerOptions.log(directory));
         List<String> arguments = List.of(
                 "--files=" + Files.write(directory.path().resolve("files.txt"), files),
                 "--model=" + network.toAbsolutePath(),
                 "--cores=" + options.cores(),
                 "--warm-seconds=" + options.warmSeconds(),
                 "--runs=" + options.runs());
-        return Optional.of(peers.lines("inference.py", arguments, directory.path(), directory).stream()
+        return Optional.of(peers.lines("inference.py", arguments, directory, terminal).stream()
                 .filter(line -> line.has("labels"))
                 .findFirst()
                 .map(Measured::ofPeer)

@@ -86,7 +86,7 @@ public final class LearnBenchCommand implements Callable<Integer> {
                 .toList();
         RunDirectory directory = run.directory("learn");
         Path files = generate(cases, directory);
-        DataPeers.Figures theirs = peers.measure(files, names(cases), bench.warm(), bench.runs(), directory);
+        DataPeers.Figures theirs = peers.measure(files, names(cases), bench, directory, terminal);
         try (Place place = bench.place(directory)) {
             Session session = place.session();
             Map<LearnTable, List<Split>> read = new EnumMap<>(LearnTable.class);

@@ -101,29 +101,37 @@ public final class SharingCommand implements Callable<Integer> {
                 "--workers=" + SharedCluster.WORKERS,
                 "--slots=" + SharedCluster.SLOTS_PER_WORKER,
                 "--warm=" + SharedCluster.WARM_UP_GRAPHS);
-        return peers.lines("sharing.py", arguments, directory.path(), directory);
+        return peers.lines("sharing.py", arguments, directory, terminal);
     }
 
     private void measure(Trace trace, Path folder, SharingReport report)
             throws IOException, InterruptedException, ExecutionException {
-        if (isChosen(RESPONSE)) {
+        if (begins(RESPONSE)) {
             report.response("response", ResponseCase.withDefaults(folder.resolve(RESPONSE), trace));
         }
-        if (isChosen(SHORTEST_JOB)) {
+        if (begins(SHORTEST_JOB)) {
             report.response("shortestJob", ResponseCase.withShortestJobFirst(folder.resolve(SHORTEST_JOB), trace));
         }
-        if (isChosen(URGENT)) {
+        if (begins(URGENT)) {
             report.urgent(UrgentCase.overtakenBy(folder.resolve(URGENT), graphs));
         }
-        if (isChosen(OWNERS)) {
+        if (begins(OWNERS)) {
             report.owners(OwnersCase.measure(folder.resolve(OWNERS), graphs / 5, Duration.ofSeconds(seconds)));
         }
-        if (isChosen(BROKEN)) {
+        if (begins(BROKEN)) {
             int tasks = graphs / 10;
             report.brokenWorker(
                     BrokenWorkerCase.measure(folder.resolve("broken-pure"), tasks, TaskOptions.DEFAULT),
                     BrokenWorkerCase.measure(folder.resolve("broken-effects"), tasks, TaskOptions.DEFAULT.asEffect()));
         }
+    }
+
+    /** Announces a chosen case, which is silent until it ends. */
+    private boolean begins(String name) {
+        if (isChosen(name)) {
+            terminal.say("Measuring the case " + name);
+        }
+        return isChosen(name);
     }
 
     private boolean isChosen(String name) {

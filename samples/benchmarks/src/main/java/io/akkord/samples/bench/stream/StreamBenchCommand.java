@@ -78,7 +78,9 @@ public final class StreamBenchCommand implements Callable<Integer> {
         try (Kafka kafka = Kafka.start()) {
             StreamBench bench = new StreamBench(kafka, clicks);
             for (Contender contender : contenders) {
+                terminal.say("Measuring the throughput of " + contender.name());
                 StreamBench.Rate rate = bench.rate(contender);
+                terminal.say("Measuring the latency of " + contender.name());
                 print(contender, rate, bench.latency(contender, Duration.ofSeconds(seconds)));
                 isRight &= rate.isRight();
             }

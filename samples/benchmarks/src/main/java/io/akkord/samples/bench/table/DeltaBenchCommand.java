@@ -73,7 +73,7 @@ public final class DeltaBenchCommand implements Callable<Integer> {
         bench.check();
         RunDirectory directory = run.directory("delta");
         Path data = generate(directory);
-        DataPeers.Figures theirs = peers.measure(data, List.of(CASE), bench.warm(), bench.runs(), directory);
+        DataPeers.Figures theirs = peers.measure(data, List.of(CASE), bench, directory, terminal);
         List<String> copies = new ArrayList<>();
         while (copies.size() < bench.warm() + bench.runs()) {
             copies.add(copy(data.resolve("table"), directory.path().resolve("table-" + copies.size())));

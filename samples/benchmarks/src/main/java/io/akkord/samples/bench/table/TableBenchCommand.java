@@ -65,8 +65,8 @@ public final class TableBenchCommand implements Callable<Integer> {
         Path files = TableCase.files(bench.folder("tables-" + rows), rows).make(directory, terminal);
         List<TableCase> cases =
                 TableCase.all().stream().filter(each -> isChosen(each.name())).toList();
-        DataPeers.Figures theirs = peers.measure(
-                files, cases.stream().map(TableCase::name).toList(), bench.warm(), bench.runs(), directory);
+        DataPeers.Figures theirs =
+                peers.measure(files, cases.stream().map(TableCase::name).toList(), bench, directory, terminal);
         boolean right = true;
         try (Place place = bench.place(directory)) {
             TableBench tables = new TableBench(
