@@ -26,6 +26,7 @@ import io.akkord.samples.bench.guard.GuardCommand;
 import io.akkord.samples.bench.inference.InferenceBenchCommand;
 import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
+import io.akkord.samples.bench.report.ReportCommand;
 import io.akkord.samples.bench.sharing.SharingCommand;
 import io.akkord.samples.bench.state.StateBenchCommand;
 import io.akkord.samples.bench.steps.StepsCommand;
@@ -79,6 +80,7 @@ final class BenchCommand implements Runnable {
                 .add("sharing", () -> new SharingCommand(terminal))
                 .add("stand-ins", () -> new StandInsCommand(terminal))
                 .add("first-result", FirstResultCommand::new)
+                .add("report", () -> new ReportCommand(terminal))
                 .add("guard", () -> new GuardCommand(terminal))
                 .add(
                         "compare",
