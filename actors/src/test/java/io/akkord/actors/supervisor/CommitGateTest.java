@@ -163,7 +163,6 @@ public class CommitGateTest {
                     Math.min(least.newActors(), known.size() - actors),
                     Math.min(least.kilobytes(), bytes / 1000));
         }
-        
 
         return least;
     }
@@ -181,8 +180,8 @@ public class CommitGateTest {
 
         assertThat(cost.commits()).isEqualTo(1);
         assertThat(cost.messages()).isLessThanOrEqualTo(26);
-assertThat(cost.newActors()).isEqualTo(1);
-assertThat(cost.kilobytes()).isLessThanOrEqualTo(140);
+        assertThat(cost.newActors()).isEqualTo(1);
+        assertThat(cost.kilobytes()).isLessThanOrEqualTo(140);
     }
 
     @Workflow("one-step")
@@ -215,7 +214,7 @@ assertThat(cost.kilobytes()).isLessThanOrEqualTo(140);
 
         assertThat(cost.commits()).isEqualTo(2);
         assertThat(cost.messages()).isLessThanOrEqualTo(32);
-assertThat(cost.kilobytes()).isLessThanOrEqualTo(150);
+        assertThat(cost.kilobytes()).isLessThanOrEqualTo(150);
     }
 
     @ParameterizedTest

@@ -152,6 +152,13 @@ class LauncherTest {
     }
 
     @Test
+    void onlyACoordinatorCompilesEarly() throws Exception {
+        built();
+        assertThat(run("node", "--role", "coordinator,worker").out()).contains("-XX:Tier3InvocationThreshold=32");
+        assertThat(run("node", "--role", "worker").out()).doesNotContain("Tier3");
+    }
+
+    @Test
     void laterJavaIsKeptQuiet() throws Exception {
         built();
         assertThat(run("list").out()).doesNotContain("--enable-native-access");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Flags of a node's JVM.
@@ -31,8 +32,22 @@ public record JvmFlags(List<String> flags) {
             .with("-XX:Tier4CompileThreshold=600000")
             .with("-XX:Tier4BackEdgeThreshold=400000");
 
+    private static final List<String> EARLY_COMPILATION = List.of(
+            "-XX:Tier3InvocationThreshold=32",
+            "-XX:Tier3MinInvocationThreshold=16",
+            "-XX:Tier3CompileThreshold=500",
+            "-XX:Tier0InvokeNotifyFreqLog=5");
+
     public JvmFlags {
         flags = List.copyOf(flags);
+    }
+
+    /** If these flags are the launcher's, a coordinator also gets the earlier compilation that the launcher gives it. */
+    public JvmFlags forCoordinator() {
+        return flags.containsAll(AS_LAUNCHED.flags)
+                ? new JvmFlags(Stream.concat(EARLY_COMPILATION.stream(), flags.stream())
+                        .toList())
+                : this;
     }
 
     /** These flags and one more, such as {@code -Xmx4g}; later ones win. */

@@ -98,10 +98,11 @@ final class NodeLauncher {
         Stream.concat(plan.settings().stream(), seat.settings().stream())
                 .forEach(setting -> all.addAll(List.of("--set", setting)));
         Path log = plan.directory().resolve("logs").resolve(name + ".log");
+        JvmFlags flags = role.equals("coordinator") ? plan.flags().forCoordinator() : plan.flags();
         return ground.launcher()
-                .map(launcher -> NodeProcess.start(name, log, plan.flags(), launcher, all))
-                .orElseGet(() -> NodeProcess.start(
-                        name, log, plan.flags().with("-Djava.io.tmpdir=" + temporary), seat.prefix(), all));
+                .map(launcher -> NodeProcess.start(name, log, flags, launcher, all))
+                .orElseGet(() ->
+                        NodeProcess.start(name, log, flags.with("-Djava.io.tmpdir=" + temporary), seat.prefix(), all));
     }
 
     /** The native part of LevelDB is unpacked here: in a directory for all, each kill would leave a copy behind. */
