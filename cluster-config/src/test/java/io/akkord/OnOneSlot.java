@@ -43,15 +43,20 @@ abstract class OnOneSlot {
         node.close();
     }
 
+    private static boolean isWaiting(Thread thread) {
+        return thread.isAlive() && thread.getName().startsWith("akkord-waiting");
+    }
+
     @AfterEach
     void noThreadIsLeft() throws InterruptedException {
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
-            if (thread.getName().startsWith("akkord-waiting")) {
-                thread.join(60_000);
-                assertThat(thread.isAlive())
-                        .as("%s at %s", thread.getName(), List.of(thread.getStackTrace()))
-                        .isFalse();
+            // A thread whose body has ended may become a slot again, under another name.
+            for (int joins = 0; joins < 600 && isWaiting(thread); joins++) {
+                thread.join(100);
             }
+            assertThat(isWaiting(thread))
+                    .as(() -> thread.getName() + " at " + List.of(thread.getStackTrace()))
+                    .isFalse();
         }
         BLOCKED.drainPermits();
         RUNS.set(0);

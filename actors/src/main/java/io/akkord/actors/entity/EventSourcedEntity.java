@@ -73,6 +73,7 @@ public final class EventSourcedEntity<C, E, S> extends ExtensibleBehavior<Object
     private @Nullable BehaviorSetup<C, E, S> setup;
     private Behavior<InternalProtocol> current = Behaviors.empty();
     private @Nullable S state;
+    private boolean hasEnded;
 
     /** The effect of the command that is being passed to Akka, if that command was already handled here. */
     private @Nullable Effect<E, S> decided;
@@ -149,8 +150,7 @@ public final class EventSourcedEntity<C, E, S> extends ExtensibleBehavior<Object
         try {
             parts.onSignal(empty, RecoveryCompleted.instance(), false);
         } catch (RuntimeException e) {
-            // The actor does not have this behavior yet, so Akka would not tell the entity of its end.
-            parts.onSignal(empty, PostStop.instance(), true);
+            end();
             throw e;
         }
     }
@@ -226,7 +226,8 @@ public final class EventSourcedEntity<C, E, S> extends ExtensibleBehavior<Object
     @Override
     public Behavior<Object> receiveSignal(TypedActorContext<Object> same, Signal signal) {
         if (signal instanceof PostStop) {
-            Objects.requireNonNull(setup).cancelRecoveryTimer();
+            end();
+            return Behaviors.same();
         }
         try {
             return become(Behavior.interpretSignal(current, context, signal));
@@ -242,10 +243,24 @@ public final class EventSourcedEntity<C, E, S> extends ExtensibleBehavior<Object
         }
         Behavior<InternalProtocol> started = Behavior.canonicalize(next, current, context);
         if (!Behavior.isAlive(started)) {
+            end();
             return Behaviors.stopped();
         }
         current = started;
         return Behaviors.same();
+    }
+
+    /** Tells the entity of its end, once. Akka would not if it ends while it starts, or while an earlier behavior's stash is emptied. */
+    private void end() {
+        if (!hasEnded) {
+            hasEnded = true;
+            Objects.requireNonNull(setup).cancelRecoveryTimer();
+            try {
+                Behavior.interpretSignal(current, context, PostStop.instance());
+            } finally {
+                clearLogFields();
+            }
+        }
     }
 
     /** Akka sets these whenever it asks for its logger, and the thread goes on to other actors. */

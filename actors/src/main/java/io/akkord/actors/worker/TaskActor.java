@@ -2,6 +2,7 @@ package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.membership.ActorTimers;
 import io.akkord.core.protocol.WorkerCommand;
@@ -65,19 +66,26 @@ final class TaskActor implements TaskWatch.Body {
         run.onDone(() -> self.tell(RUN_ENDED));
         TaskWatch watch = new TaskWatch(timers, host.interruptGrace(), this);
         run.row().options().deadline().ifPresent(watch::enforce);
-        return Behaviors.receiveMessage(message -> {
-            if (message instanceof RunEnded) {
-                timers.stop();
-                worker.tell(new WorkerMessage.BodyEnded(run));
-                return idle(host, worker, self, timers);
-            }
-            if (message instanceof Due due) {
-                due.action().run();
-            } else if (message instanceof Stop stop && !watch.isInterrupted() && interrupt(stop.row())) {
-                watch.interrupted();
-            }
-            return isGivenUp ? Behaviors.stopped(timers::stop) : Behaviors.same();
-        });
+        return Behaviors.receive(
+                (context, message) -> {
+                    if (message instanceof RunEnded) {
+                        timers.stop();
+                        worker.tell(new WorkerMessage.BodyEnded(run));
+                        return idle(host, worker, self, timers);
+                    }
+                    if (message instanceof Due due) {
+                        due.action().run();
+                    } else if (message instanceof Stop stop && !watch.isInterrupted() && interrupt(stop.row())) {
+                        watch.interrupted();
+                    }
+                    return isGivenUp ? Behaviors.stopped() : Behaviors.same();
+                },
+                (context, signal) -> {
+                    if (signal instanceof PostStop) {
+                        timers.stop();
+                    }
+                    return Behaviors.same();
+                });
     }
 
     @Override
