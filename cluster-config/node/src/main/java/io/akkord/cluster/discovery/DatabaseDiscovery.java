@@ -33,10 +33,12 @@ public record DatabaseDiscovery(PostgresAccess database, Supplier<List<String>> 
                 : ReachableHost.of(database.url(), names).orElse(LOOPBACK);
     }
 
+    /** A row shows a completed join only from its next renewal, so admitted coordinators count until one is a member. */
     @Override
     public List<String> coordinators(Config config) {
-        List<String> found = rows().stream()
-                .filter(LeaseRow::isSeed)
+        List<LeaseRow> rows = rows();
+        List<String> found = rows.stream()
+                .filter(rows.stream().anyMatch(LeaseRow::isSeed) ? LeaseRow::isSeed : LeaseRow::isAdmittedCoordinator)
                 .map(row -> row.holder().address())
                 .toList();
         if (found.isEmpty()) {

@@ -29,8 +29,13 @@ public record LeaseRow(Holder holder, long renewal, String cluster, boolean isMe
         return !cluster.isEmpty();
     }
 
+    /** Whether it belongs to an admitted coordinator that has an address, and not to a tool. */
+    public boolean isAdmittedCoordinator() {
+        return isAdmitted() && !holder.address().isEmpty();
+    }
+
     /** Whether other nodes can join through this coordinator. */
     public boolean isSeed() {
-        return isAdmitted() && isMember && !holder.address().isEmpty();
+        return isAdmittedCoordinator() && isMember;
     }
 }

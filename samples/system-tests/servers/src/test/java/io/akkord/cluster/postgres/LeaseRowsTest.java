@@ -3,6 +3,9 @@ package io.akkord.cluster.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.core.membership.LeaseRow;
 import io.akkord.persistence.lease.JournalLease;
 import io.akkord.persistence.lease.LeaseRows;
@@ -96,6 +99,28 @@ class LeaseRowsTest {
 
             assertThatThrownBy(() -> JournalLease.acquire(journal, "tool", ""))
                     .hasMessageContaining("is in use by a test");
+        }
+    }
+
+    @Test
+    void discoveryFindsAnAdmittedFounderBeforeItsRowShowsItAsAMember() throws Exception {
+        DatabaseDiscovery discovery = new DatabaseDiscovery(journal, List::of);
+        LeaseRow.Holder first = new LeaseRow.Holder("first", "first:2551", "", Duration.ofHours(1));
+        LeaseRow founder = new LeaseRow(first, 1, "", false, List.of());
+        LeaseRow joiner = new LeaseRow(
+                new LeaseRow.Holder("second", "second:2551", "", Duration.ofHours(1)), 1, "", false, List.of());
+        try (LeaseRows table = table()) {
+            table.renew(founder);
+            assertThatThrownBy(() -> discovery.coordinators(ConfigFactory.empty()))
+                    .isInstanceOf(ClusterUnavailableException.class);
+
+            table.found(founder);
+            assertThat(discovery.coordinators(ConfigFactory.empty())).containsExactly("first:2551");
+
+            table.renew(new LeaseRow(first, 2, "", true, List.of()));
+            table.renew(joiner);
+            assertThat(table.enter(joiner, "first")).isTrue();
+            assertThat(discovery.coordinators(ConfigFactory.empty())).containsExactly("first:2551");
         }
     }
 
