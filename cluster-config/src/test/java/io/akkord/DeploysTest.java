@@ -75,10 +75,13 @@ class DeploysTest {
                         case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
                   case "lambda", "fixed-1", "fixed-2" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
                   case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
+                  case "recovered" -> akkord.submit(name, go.map(Refusal::raise).recover(Declined.class, [[Fallback::of|null]]));
                   default -> akkord.submit(name, go.map(Steps::edited));
                 };
               }
             }
+            class Refusal { static String raise(boolean go) { throw new Declined(5); } }
+            [[class Fallback { static Task<String> of(Declined declined) { return Task.literal("recovered"); } }|]]
             """;
 
     private static final String SENDER =
@@ -133,7 +136,17 @@ class DeploysTest {
         ClassLoader first = compile(1);
         ClassLoader second = compile(2);
         run(first, "wait", service -> {
-            List.of("saga", "declared", "retyped", "lambda", "fixed-1", "fixed-2", "order-1", "order-2", "later")
+            List.of(
+                            "saga",
+                            "declared",
+                            "retyped",
+                            "lambda",
+                            "fixed-1",
+                            "fixed-2",
+                            "order-1",
+                            "order-2",
+                            "later",
+                            "recovered")
                     .forEach(name -> Statuses.awaitMessage(service.submit(name), "go"));
             service.submit("report");
         });
@@ -146,6 +159,8 @@ class DeploysTest {
 
             assertThat(Statuses.awaitMessage(service.go("retyped"), "cannot be decoded"))
                     .contains("\"amount\" of Payment");
+            assertThat(Statuses.awaitMessage(service.go("recovered"), "is missing on"))
+                    .contains("Fallback.of");
             assertThat(Statuses.awaitMessage(service.go("lambda"), "has changed"))
                     .contains("is a lambda")
                     .doesNotContain("--accept-changed");
@@ -198,6 +213,7 @@ class DeploysTest {
         run(first, "wait", service -> {
             assertThat(service.graph("retyped").await()).isEqualTo("booked Payment[amount=5]");
             assertThat(service.graph("lambda").await()).isEqualTo("old");
+            assertThat(service.graph("recovered").await()).isEqualTo("recovered");
         });
     }
 

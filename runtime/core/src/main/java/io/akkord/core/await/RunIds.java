@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Names the runs of a schedule by their due times. Scheduled times are whole seconds. A triggered run is never due at a whole second,
@@ -15,6 +16,8 @@ import java.util.Optional;
 public final class RunIds {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX['-'SSS]", Locale.ROOT);
+
+    private static final Pattern RUN = Pattern.compile(".+\\.\\d{8}T\\d{6}Z(-\\d{3})?");
 
     private RunIds() {}
 
@@ -33,6 +36,11 @@ public final class RunIds {
         } catch (DateTimeException otherGraph) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether a graph is named like the run of a schedule. */
+    public static boolean isRun(GraphId graph) {
+        return RUN.matcher(graph.value()).matches();
     }
 
     /** Returns the due time for a trigger, which is the first one from the given time on that is not a whole second. */

@@ -125,7 +125,7 @@ public final class GraphScheduler {
         this.adoption = new Adoption(state, sessions, recorder, reports, links, unreadable);
         this.stealing = new Stealing(state, recorder);
         this.quarantine = new Quarantine(state, recorder, reports, settings);
-        this.leaving = new WorkerDrain(state, sessions, recorder);
+        this.leaving = new WorkerDrain(state, sessions, recorder, arrivals);
         this.changedCode = new ChangedCode(state, sessions, recorder);
         this.limits = new LimitGate(state, sessions, reports);
         this.waits = new WaitGate(state, recorder, reports);
@@ -206,6 +206,14 @@ public final class GraphScheduler {
         } else if (state.isEnded() && knowsLoss()) {
             epochs.begin();
         }
+    }
+
+    /**
+     * Lets even a new graph wait for an operation that no worker has. That suits a graph without a client who could learn of the
+     * failure, and a cluster whose code is deployed while graphs run.
+     */
+    public void awaitMissingCode() {
+        reports.awaitMissingCode();
     }
 
     /** To be told before {@link #start}. */

@@ -112,6 +112,14 @@ public final class TaskBodies {
         return body;
     }
 
+    /** Looks up the handler of a {@code recover} or a clean-up, which the row's body needs only after a failure or a cancellation. */
+    public void requireHandler(int row) {
+        OperationSpec spec = row(row).spec;
+        if (spec.kind() == OperationSpec.Kind.RECOVER || spec.kind() == OperationSpec.Kind.ON_CANCEL) {
+            growing(spec);
+        }
+    }
+
     private Row row(int row) {
         @Nullable Row[] all = rows;
         Row found = row < 0 || row >= all.length ? null : all[row];

@@ -73,6 +73,9 @@ public final class TaskExecution {
         bodies.code().enter();
         isResolving = true;
         TaskBody body = carrier.wrap(TracedBody.of(bodies, task));
+        if (task.inputs().length == 0) {
+            bodies.requireHandler(task.operation());
+        }
         isResolving = false;
         Object value = call(task, body);
         if (isRecalled) {

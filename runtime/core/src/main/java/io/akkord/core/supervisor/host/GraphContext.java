@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.host;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.await.RunIds;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
@@ -26,6 +27,9 @@ public final class GraphContext {
         this.scheduler = new GraphScheduler(state, host.settings().scheduling());
         scheduler.raiseVersion(host.clusterVersion());
         scheduler.replayedIn(host.timeline());
+        if (RunIds.isRun(id) || host.settings().scheduling().deploys().acceptsChangedCode()) {
+            scheduler.awaitMissingCode();
+        }
     }
 
     public GraphId id() {

@@ -60,6 +60,10 @@ public final class TaskReports {
         this.unusable = new UnusableCode(state, recorder);
     }
 
+    public void awaitMissingCode() {
+        unusable.awaitMissingCode();
+    }
+
     /** Whether a completion of this task by this worker waits for its inputs. */
     public boolean holds(int task, int worker) {
         return held.has(task, worker);

@@ -27,6 +27,7 @@ final class UnusableCode {
     private final GraphView state;
     private final Recorder recorder;
     private final WorkerSessions sessions;
+    private boolean awaitsMissingCode;
 
     UnusableCode(GraphView state, Recorder recorder) {
         this.state = state;
@@ -100,10 +101,16 @@ final class UnusableCode {
         recorder.send(session.worker, new ToWorker.DefineOperations(0, rows));
     }
 
-    /** A new graph whose operation no worker has is a mistake of its client, which learns of it at once. */
+    void awaitMissingCode() {
+        awaitsMissingCode = true;
+    }
+
+    /** A new graph whose operation no worker has in any version is a mistake of its client, which learns of it at once. */
     private boolean mayFindCode(WorkerSession reporting, int row) {
-        return !isAsSubmitted(state, sessions)
-                || sessions.all().stream().anyMatch(other -> other != reporting && !other.refusedOperations.get(row));
+        return awaitsMissingCode
+                || !isAsSubmitted(state, sessions)
+                || sessions.all().stream()
+                        .anyMatch(other -> other != reporting && !other.unusableCode.containsKey(row));
     }
 
     /** Whether the graph is in its first life, and has all workers that it has ever had. */

@@ -38,6 +38,7 @@ public final class WorkerDrain {
     private final GraphView state;
     private final WorkerSessions sessions;
     private final Recorder recorder;
+    private final WorkerArrivals arrivals;
     /** What is on its way to another worker, by task. Made anew in every life, as sessions are. */
     private final TreeMap<Integer, Moving> moving = new TreeMap<>();
 
@@ -46,7 +47,8 @@ public final class WorkerDrain {
     /** A result that one worker was asked to fetch from another and to keep. */
     private record Moving(WorkerSession from, WorkerSession to) {}
 
-    public WorkerDrain(GraphView state, WorkerSessions sessions, Recorder recorder) {
+    public WorkerDrain(GraphView state, WorkerSessions sessions, Recorder recorder, WorkerArrivals arrivals) {
+        this.arrivals = arrivals;
         this.state = state;
         this.sessions = sessions;
         this.recorder = recorder;
@@ -94,7 +96,9 @@ public final class WorkerDrain {
         progress.tasksLeft = state.workers().inFlight(session.worker);
         progress.resultsLeft = alone.size();
         move(session, alone);
-        boolean nobodyStays = sessions.all().stream().noneMatch(each -> each.drain == null);
+        // A coordinator that has just started may hear from the leaving worker before it hears from those that stay.
+        boolean nobodyStays = sessions.all().stream().noneMatch(each -> each.drain == null)
+                && arrivals.missing().isEmpty();
         if (progress.tasksLeft == 0 && (alone.isEmpty() || nobodyStays)) {
             progress.told = true;
             tell(session, new ToWorker.MayLeave());

@@ -165,6 +165,32 @@ class ChangedCodeTest {
     }
 
     @Test
+    void aNewGraphWaitsIfOneWorkerLacksItsOperationAndAnotherHasChangedIt() {
+        bench.submit(NONE);
+        bench.join("changed");
+        saysOther("changed", 2, 0);
+        bench.join("without");
+
+        fails("without", 0, Failure.Note.MISSING_CODE);
+
+        assertThat(bench.view().counts().failed()).isZero();
+        assertThat(message()).get().asString().contains("--accept-changed");
+    }
+
+    @Test
+    void aNewGraphThatAwaitsMissingCodeRunsWhenAWorkerBringsIt() {
+        bench.scheduler.awaitMissingCode();
+        bench.submit(NONE);
+        bench.join("without");
+
+        fails("without", 0, Failure.Note.MISSING_CODE);
+        bench.join("with");
+
+        assertThat(bench.view().counts().failed()).isZero();
+        assertThat(bench.dispatched("with")).containsExactly(0);
+    }
+
+    @Test
     void anOperationThatADeployHasRemovedMakesItsGraphWait() {
         bench.submit(NONE, NONE);
         bench.join("old");

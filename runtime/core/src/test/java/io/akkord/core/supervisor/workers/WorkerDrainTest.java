@@ -104,6 +104,28 @@ class WorkerDrainTest {
     }
 
     @Test
+    void afterARestartItWaitsForTheOtherWorkersOfTheJournal() {
+        resultOnlyOnA();
+        announce("a");
+        giveBack("a", 1);
+        look();
+        bench.present.clear();
+        bench.crash();
+        bench.register("a", 1);
+        bench.inventory("a", new int[] {0}, NONE, NONE);
+
+        announce("a");
+        assertThat(mayLeave("a")).isFalse();
+
+        bench.register("b", 1);
+        bench.inventory(
+                "b", NONE, new int[] {1}, new int[] {bench.view().tasks().attempt(1)});
+        assertThat(askedToKeep("b")).isEmpty();
+        look();
+        assertThat(askedToKeep("b")).containsExactly(0);
+    }
+
+    @Test
     void aResultThatOnlyItHoldsMovesBeforeItMayGoAndNothingRunsAgain() {
         resultOnlyOnA();
 
