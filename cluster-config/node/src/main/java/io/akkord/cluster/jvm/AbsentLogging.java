@@ -2,23 +2,29 @@ package io.akkord.cluster.jvm;
 
 import org.slf4j.LoggerFactory;
 
-/** Keeps SLF4J from warning a program that has chosen no logging at all. Akkord prints its notices to such a program itself. */
+/** Installs {@link FallbackLogging} in a program that has chosen no logging at all, because SLF4J would discard every warning. */
 public final class AbsentLogging {
 
     private static final String VERBOSITY = "slf4j.internal.verbosity";
+    private static final String PROVIDER = "slf4j.provider";
 
     private AbsentLogging() {}
 
-    /** Has an effect only before the first use of SLF4J, which reads the property once. The property is removed again. */
+    /** Has an effect only before the first use of SLF4J, which reads the properties once. They are removed again. */
     public static void accept() {
-        if (System.getProperty(VERBOSITY) != null || System.getProperty("slf4j.provider") != null || hasBackend()) {
+        if (System.getProperty(VERBOSITY) != null
+                || System.getProperty(PROVIDER) != null
+                || hasBackend()
+                || LoggerFactory.class.getClassLoader() != AbsentLogging.class.getClassLoader()) {
             return;
         }
         System.setProperty(VERBOSITY, "ERROR");
+        System.setProperty(PROVIDER, "io.akkord.cluster.jvm.FallbackLogging");
         try {
             LoggerFactory.getILoggerFactory();
         } finally {
             System.clearProperty(VERBOSITY);
+            System.clearProperty(PROVIDER);
         }
     }
 

@@ -139,6 +139,18 @@ final class UserProjectsTest {
     }
 
     @Test
+    void aProgramWithoutLoggingGetsWarningsOnStandardError() throws Exception {
+        UserProject project = UserProject.resolve("plain", directory);
+
+        Run run = project.await(project.start("example.UnreadSignal"));
+
+        assertThat(run.err())
+                .startsWith("akkord: graph order: it has ended")
+                .contains("aproved")
+                .hasLineCount(1);
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void ctrlCEndsAProgramWithOneLineAndNoStackTrace() throws Exception {
         UserProject project = UserProject.resolve("plain", directory);
