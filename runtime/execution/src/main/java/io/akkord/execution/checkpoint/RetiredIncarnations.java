@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -26,7 +28,11 @@ final class RetiredIncarnations {
 
     private static final Duration BETWEEN_SWEEPS = Duration.ofHours(6);
 
+    /** Each check is a request to the store, for which the deletion of a graph waits, so a sweep is spread over many deletions. */
+    private static final int CHECKED_PER_FILE = 16;
+
     private final ResultFiles files;
+    private final Queue<String> unchecked = new ConcurrentLinkedQueue<>();
     private final AtomicLong sweptMillis = new AtomicLong();
 
     RetiredIncarnations(ResultFiles files) {
@@ -43,13 +49,20 @@ final class RetiredIncarnations {
         files.write(
                 fileOf(graph, life), new ResultFiles.Draft(CheckpointHeader.of(graph, 0, time), time, () -> {}), true);
         long swept = sweptMillis.get();
-        if (nowMillis - swept > BETWEEN_SWEEPS.toMillis() && sweptMillis.compareAndSet(swept, nowMillis)) {
-            deleteOlderThan(nowMillis - KEPT.toMillis());
+        if (unchecked.isEmpty()
+                && nowMillis - swept > BETWEEN_SWEEPS.toMillis()
+                && sweptMillis.compareAndSet(swept, nowMillis)) {
+            unchecked.addAll(files.names(FOLDER));
         }
+        deleteOlderThan(nowMillis - KEPT.toMillis());
     }
 
     private void deleteOlderThan(long millis) throws IOException {
-        for (String name : files.names(FOLDER)) {
+        for (int checked = 0; checked < CHECKED_PER_FILE; checked++) {
+            String name = unchecked.poll();
+            if (name == null) {
+                return;
+            }
             try {
                 byte[] bytes = files.head(FOLDER + "/" + name, CheckpointHeader.LENGTH + Long.BYTES);
                 if (bytes.length == CheckpointHeader.LENGTH + Long.BYTES
