@@ -209,7 +209,8 @@ public record Series(Session session, String stream, boolean isInTask) {
     /** Like {@link #cancelOpen}, but the stream keeps running if the cluster would refuse this session's pool or priority. */
     public boolean cancelForRestart(List<GraphStatus> rounds) {
         reassignOpen(() -> rounds);
-        return cancelOpen(rounds, "the stream is started again");
+        return cancelOpen(
+                rounds, "a program is starting the stream again; if that program has ended, resume the stream");
     }
 
     private void reassignOpen(Supplier<List<GraphStatus>> rounds) {
