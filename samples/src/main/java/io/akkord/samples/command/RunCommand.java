@@ -11,6 +11,7 @@ import io.akkord.samples.drill.FailoverCommand;
 import io.akkord.samples.drill.LimitCommand;
 import io.akkord.samples.drill.NestedCommand;
 import io.akkord.samples.drill.SearchCommand;
+import io.akkord.samples.endurance.EnduranceCommand;
 import io.akkord.samples.images.LargeImageCommand;
 import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.samples.learn.DigitsCommand;
@@ -65,6 +66,7 @@ final class RunCommand implements Runnable {
                 .add("daily", () -> new DailyCommand(terminal))
                 .add("nexmark", () -> new NexmarkCommand(terminal))
                 .add("sensors", () -> new SensorsCommand(terminal))
+                .add("endurance", () -> new EnduranceCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
                 .add("failover", () -> new FailoverCommand(terminal))
                 .add("upgrade", () -> new UpgradeCommand(terminal));

@@ -62,6 +62,11 @@ public final class S3Server extends Server {
                         .getFileName();
     }
 
+    /** Returns the directory in which the server keeps a bucket, or a folder of one. */
+    public Path directoryOf(String url) {
+        return buckets.resolve(url.substring("s3://".length()));
+    }
+
     /** They also hide what the account has set for other servers. */
     @Override
     public Map<String, String> variables() {

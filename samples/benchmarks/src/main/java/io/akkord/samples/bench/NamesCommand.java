@@ -11,6 +11,7 @@ import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.samples.bench.clients.Submitters;
+import io.akkord.samples.support.DiskBytes;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.RunDirectory;

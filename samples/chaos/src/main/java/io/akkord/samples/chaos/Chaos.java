@@ -86,7 +86,6 @@ final class Chaos {
     private static final int POOLED_CONNECTIONS = 20;
     private static final int GRAPHS_AT_A_TIME = 3;
     private static final int TICK_MILLIS = 200;
-    private static final int PATIENCE_SECONDS = 30;
     private static final int LONG_PATIENCE_SECONDS = 300;
 
     private final Orders orders;
@@ -244,9 +243,8 @@ final class Chaos {
             FaultSchedule schedule = FaultSchedule.eachOnce(orders.seed(), orders.everySeconds(), orders.kinds());
             return new Faults(schedule, LONG_PATIENCE_SECONDS, stage, log);
         }
-        FaultSchedule schedule =
-                FaultSchedule.draw(orders.seed(), orders.seconds().getAsInt(), orders.everySeconds(), orders.kinds());
-        return new Faults(schedule, PATIENCE_SECONDS, stage, log);
+        return Faults.draw(
+                orders.seed(), orders.seconds().getAsInt(), orders.everySeconds(), orders.kinds(), stage, log);
     }
 
     private void tend(Stage stage) {

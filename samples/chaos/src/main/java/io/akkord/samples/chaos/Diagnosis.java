@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes a cluster that has not settled, so that the failure can be understood without the run's directory. */
-final class Diagnosis {
+public final class Diagnosis {
     private static final int ANSWER_SECONDS = 15;
     private static final int LOG_LINES = 6;
     private static final int LINE_CHARS = 400;
@@ -38,7 +38,7 @@ final class Diagnosis {
     private Diagnosis() {}
 
     /** The lines of the description. A question that fails or gets no answer does not hold up the others. */
-    static List<String> of(ClusterAccess cluster, List<String> graphs, List<NodeProcess> nodes)
+    public static List<String> of(ClusterAccess cluster, List<String> graphs, List<NodeProcess> nodes)
             throws InterruptedException {
         Map<String, Callable<List<?>>> questions = new LinkedHashMap<>();
         for (String graph : graphs) {

@@ -11,25 +11,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Says what happens, with the time since the beginning, to people and to a file; counts faults by their kind. */
-final class FaultLog {
+public final class FaultLog {
 
     private final Terminal terminal;
     private final Path file;
-    private long started = System.nanoTime();
+    private volatile long started = System.nanoTime();
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    FaultLog(Terminal terminal, Path file) {
+    public FaultLog(Terminal terminal, Path file) {
         this.terminal = terminal;
         this.file = file;
     }
 
     /** Counts time from now on. */
-    void begin() {
+    public void begin() {
         started = System.nanoTime();
     }
 
     /** Seconds since the beginning. */
-    double seconds() {
+    public double seconds() {
         return (System.nanoTime() - started) / 1e9;
     }
 
@@ -38,7 +38,7 @@ final class FaultLog {
         say("fault  " + kind + ": " + what + (seconds > 0 ? ", for " + seconds + " s" : ""));
     }
 
-    void say(String what) {
+    public synchronized void say(String what) {
         String line = String.format(Locale.ROOT, "%7.1f s  %s", seconds(), what);
         terminal.say(line);
         try {
@@ -49,7 +49,7 @@ final class FaultLog {
     }
 
     /** How many faults of each kind there were, by its name. */
-    Map<String, Integer> counts() {
+    public Map<String, Integer> counts() {
         return counts;
     }
 }

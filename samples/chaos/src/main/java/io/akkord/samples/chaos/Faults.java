@@ -1,6 +1,7 @@
 package io.akkord.samples.chaos;
 
 import io.akkord.samples.chaos.FaultSchedule.Blow;
+import io.akkord.samples.chaos.nemesis.Nemesis;
 import io.akkord.samples.chaos.nemesis.Nemesis.Fault;
 import io.akkord.samples.chaos.stage.Stage;
 import java.util.ArrayList;
@@ -11,10 +12,12 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /** Starts and heals faults as the schedule says. Not safe for use by several threads. */
-final class Faults {
+public final class Faults {
 
     /** A fault that waits for its end. */
     private record Open(double until, Blow blow, Fault fault) {}
+
+    private static final int PATIENCE_SECONDS = 30;
 
     private final int patienceSeconds;
     private final Stage stage;
@@ -30,8 +33,14 @@ final class Faults {
         waiting.addAll(schedule.blows());
     }
 
+    /** Draws faults that start and end within the given time. */
+    public static Faults draw(
+            long seed, int seconds, int everySeconds, List<Nemesis> kinds, Stage stage, FaultLog log) {
+        return new Faults(FaultSchedule.draw(seed, seconds, everySeconds, kinds), PATIENCE_SECONDS, stage, log);
+    }
+
     /** Does what is due. */
-    void look() {
+    public void look() {
         double now = log.seconds();
         while (!open.isEmpty() && open.element().until() <= now) {
             heal(open.remove());
@@ -64,7 +73,7 @@ final class Faults {
     }
 
     /** Heals everything at once; no more faults come. */
-    void healAll() {
+    public void healAll() {
         waiting.clear();
         while (!open.isEmpty()) {
             heal(open.remove());

@@ -8,6 +8,9 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.ClusterAccess;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -45,6 +48,11 @@ final class Customer implements Callable<Boolean> {
         return order;
     }
 
+    /** Returns a customer who sees the same order through on another cluster. */
+    Customer of(ClusterAccess other) {
+        return new Customer(other, order, workflow, clocksJump);
+    }
+
     /** The number that it signals to the tally, which is positive. */
     int sold() {
         return order.number() + 1;
@@ -53,6 +61,13 @@ final class Customer implements Callable<Boolean> {
     /** Whether the tally has acknowledged its signal. */
     boolean isCounted() {
         return isCounted;
+    }
+
+    /** Describes the violation if the tally has acknowledged the signal, but the ledger lacks it. */
+    Optional<String> unbookedSignal(Map<String, Map<String, Set<String>>> tokens) {
+        return isCounted && !tokens.getOrDefault(TALLY, Map.of()).containsKey("sold-" + sold())
+                ? Optional.of("the tally has not booked the acknowledged signal of " + order.name())
+                : Optional.empty();
     }
 
     String result() {

@@ -1,5 +1,7 @@
 package io.akkord.samples.orders;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** An order, whose number says what happens to it. Odd ones are written step by step. */
@@ -40,5 +42,13 @@ record Order(int number) {
                 && (!steps.contains("reserve") || steps.contains("release"))
                 && (!steps.contains("charge") || steps.contains("refund"));
         return result.equals(fate().result) && (fate() == Fate.CANCELLED ? isCompensated : steps.equals(fate().steps));
+    }
+
+    /** Describes how a result and the ledger differ from this order's fate, if they do. */
+    Optional<String> violation(String result, Map<String, Map<String, Set<String>>> tokens) {
+        Set<String> steps = tokens.getOrDefault(name(), Map.of()).keySet();
+        return isRightWith(result, steps)
+                ? Optional.empty()
+                : Optional.of(name() + " should be " + fate().result + ", and is " + result + " after " + steps);
     }
 }

@@ -103,7 +103,7 @@ public final class OrderStream implements AutoCloseable {
                 patience.ask(() -> Results.await(session.graphs(GraphFilter.ALL.withPrefix(REPORT + "."))))) {
             if (clocksJump && isInTheFuture(run)) {
                 patience.ask(() -> Results.await(session.attach(run.id()).cancel("it is not due yet")));
-            } else {
+            } else if (!run.state().isFinal()) {
                 awaitEnd(session.attach(run.id()));
             }
         }
@@ -127,6 +127,22 @@ public final class OrderStream implements AutoCloseable {
         }
     }
 
+    /** Returns the number of orders that have ended. */
+    public long ended() {
+        return customers.values().stream().filter(Future::isDone).count();
+    }
+
+    /** Notes what the cluster has acknowledged so far, which a backup that starts now must contain. */
+    public RestoredOrders beforeBackup() {
+        return new RestoredOrders(
+                customers.keySet().stream().filter(Customer::isCounted).toList(),
+                customers.entrySet().stream()
+                        .filter(each -> !each.getValue().isDone())
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                ledger);
+    }
+
     /** The names of the orders that have not ended, each followed by that of its child, which may not exist. */
     public List<String> openGraphs() {
         return customers.entrySet().stream()
@@ -143,23 +159,14 @@ public final class OrderStream implements AutoCloseable {
         Map<Order, String> results = new LinkedHashMap<>();
         customers.keySet().forEach(customer -> results.put(customer.order(), customer.result()));
         List<String> violations = new ArrayList<>(troubles());
-        results.forEach((order, result) -> {
-            Set<String> steps = tokens.getOrDefault(order.name(), Map.of()).keySet();
-            if (!order.isRightWith(result, steps)) {
-                violations.add(
-                        order.name() + " should be " + order.fate().result + ", and is " + result + " after " + steps);
-            }
-        });
+        results.forEach((order, result) -> order.violation(result, tokens).ifPresent(violations::add));
         tokens.forEach((name, steps) -> steps.forEach((step, all) -> {
             if (all.size() > 1) {
                 violations.add(name + " has run " + step + " under the tokens " + all);
             }
         }));
         List<String> uncounted = customers.keySet().stream()
-                .filter(customer -> customer.isCounted()
-                        && !tokens.getOrDefault(Customer.TALLY, Map.of()).containsKey("sold-" + customer.sold()))
-                .map(customer -> "the tally has not booked the acknowledged signal of "
-                        + customer.order().name())
+                .flatMap(customer -> customer.unbookedSignal(tokens).stream())
                 .toList();
         violations.addAll(uncounted);
         Verdict verdict = Verdict.of(results, lines);

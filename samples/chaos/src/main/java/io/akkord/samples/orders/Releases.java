@@ -30,6 +30,11 @@ public final class Releases {
         return present;
     }
 
+    /** Gives the present version to the workers that another cluster starts from now on. */
+    public void installIn(ProcessCluster other) {
+        other.install(present.jar());
+    }
+
     /** Compiles and installs the next version, and says what it changes. */
     public String installNext() {
         present = install(present.number() + 1);

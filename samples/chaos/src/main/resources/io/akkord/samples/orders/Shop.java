@@ -41,43 +41,46 @@ public final class Shop {
         return asMethod ? Task.call(Shop::stepByStep, order).impure() : asTasks(order);
     }
 
-    /** Books each number that is signalled as "sold", until a negative one comes. Its waits time out again and again. */
-public static Task<String> tally(String name, String ledger) {
-    return Task.call(Shop::count, account(name, ledger)).impure();
-}
-
-public static String count(Order tally) {
-    Session own = Session.current();
-    Task<Integer> next = Task.awaiting("sold", Integer.class).within(Duration.ofSeconds(3)).recover(WaitTimeoutException.class, late -> Task.literal(0));
-    for (int sold = own.compute(next); sold >= 0; sold = own.compute(next)) {
-        if (sold > 0) {
-            own.compute(Task.call(Shop::bookAt, tally, "sold-" + sold, own.now()).effect());
-        }
+    /** Books each number that is signalled as "sold", until a negative one comes. Its waits often time out, and it regularly continues as new. */
+    public static Task<String> tally(String name, String ledger) {
+        return Task.call(Shop::count, account(name, ledger)).impure();
     }
-    return "counted";
-}
 
-/** A result for other graphs to share. */
-public static Task<String> prices(String name, String ledger) {
-    return step(account(name, ledger), "prices");
-}
+    public static String count(Order tally) {
+        Session own = Session.current();
+        Task<Integer> next = Task.awaiting("sold", Integer.class).within(Duration.ofSeconds(3)).recover(WaitTimeoutException.class, late -> Task.literal(0));
+        for (int sold = own.compute(next); sold >= 0; sold = own.compute(next)) {
+            if (sold > 0) {
+                own.compute(Task.call(Shop::bookAt, tally, "sold-" + sold, own.now()).effect());
+            }
+            if (sold > 0 && sold % 100 == 0) {
+                return own.continueAsNew(tally(tally.name(), tally.ledger()));
+            }
+        }
+        return "counted";
+    }
 
-/** One run of a schedule, which reads the shared result. */
-public static Task<String> report(String name, String ledger, Task<String> prices, Task<Instant> due) {
-    Order report = account(name, ledger);
-    return Task.flatMap((shared, time) -> step(report, shared + "-" + time), prices, due);
-}
+    /** A result for other graphs to share. */
+    public static Task<String> prices(String name, String ledger) {
+        return step(account(name, ledger), "prices");
+    }
 
-private static Order account(String name, String ledger) {
-    return new Order(name, ledger, true, Duration.ZERO);
-}
+    /** One run of a schedule, which reads the shared result. */
+    public static Task<String> report(String name, String ledger, Task<String> prices, Task<Instant> due) {
+        Order report = account(name, ledger);
+        return Task.flatMap((shared, time) -> step(report, shared + "-" + time), prices, due);
+    }
 
-/** The time only has to be the same in a replay. */
-public static String bookAt(Order order, String step, Instant time) throws IOException, Declined {
-    return book(order, step);
-}
+    private static Order account(String name, String ledger) {
+        return new Order(name, ledger, true, Duration.ZERO);
+    }
 
-private static Task<String> asTasks(Order order) {
+    /** The time only has to be the same in a replay. */
+    public static String bookAt(Order order, String step, Instant time) throws IOException, Declined {
+        return book(order, step);
+    }
+
+    private static Task<String> asTasks(Order order) {
         return step(order, "reserve").flatMap(reserved -> pay(order)).onCancel(() -> step(order, "release"));
     }
 

@@ -39,6 +39,11 @@ public record Footprint(long peakResident, long written, long spilled) {
         return peak;
     }
 
+    /** Returns the bytes that a process has in memory now. */
+    public static long resident(long pid) throws IOException {
+        return figure(pid, "status", "VmRSS:") << 10;
+    }
+
     private static long peakResident(long pid) throws IOException {
         return figure(pid, "status", "VmHWM:") << 10;
     }

@@ -19,6 +19,8 @@ import io.akkord.samples.bench.BenchOptions;
 import io.akkord.samples.bench.compare.PeerOptions;
 import io.akkord.samples.bench.inference.Turns.Contender;
 import io.akkord.samples.images.PhotoOptions;
+import io.akkord.samples.learn.PlainLoop;
+import io.akkord.samples.learn.SeededClassifier;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;

@@ -25,8 +25,9 @@ final class Deploy implements Nemesis {
 
     @Override
     public Optional<Fault> start(Stage stage, SplittableRandom random) {
-        List<NodeId> workers =
-                stage.nodes().all().stream().filter(node -> !node.coordinator()).toList();
+        List<NodeId> workers = stage.nodes().targets().stream()
+                .filter(node -> !node.coordinator())
+                .toList();
         if (!workers.stream().allMatch(stage.nodes()::isFree)) {
             return Optional.empty();
         }

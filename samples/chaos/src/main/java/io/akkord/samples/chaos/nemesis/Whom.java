@@ -41,11 +41,12 @@ final class Whom {
 
     static List<NodeId> allCoordinators(Stage stage, SplittableRandom random) {
         return allOrNone(
-                stage, stage.nodes().all().stream().filter(NodeId::coordinator).toList());
+                stage,
+                stage.nodes().targets().stream().filter(NodeId::coordinator).toList());
     }
 
     static List<NodeId> everybody(Stage stage, SplittableRandom random) {
-        return allOrNone(stage, stage.nodes().all());
+        return allOrNone(stage, stage.nodes().targets());
     }
 
     /** A fault of all nodes waits until no other fault holds any of them. It also hits those that are still starting. */

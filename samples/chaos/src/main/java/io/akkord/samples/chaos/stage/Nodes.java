@@ -21,6 +21,7 @@ public final class Nodes {
 
     private final ProcessCluster cluster;
     private final Set<NodeId> held = new HashSet<>();
+    private final Set<NodeId> spared = new HashSet<>();
     private final Set<Long> killed = new HashSet<>();
 
     public Nodes(ProcessCluster cluster) {
@@ -30,6 +31,16 @@ public final class Nodes {
     /** Every place, coordinators first. */
     public List<NodeId> all() {
         return Stream.concat(places(true), places(false)).toList();
+    }
+
+    /** Keeps all further faults away from a node, so that its process lives long enough for a leak to show. */
+    public void spare(NodeId node) {
+        spared.add(node);
+    }
+
+    /** Returns the nodes that are not spared, coordinators first. */
+    public List<NodeId> targets() {
+        return all().stream().filter(node -> !spared.contains(node)).toList();
     }
 
     private Stream<NodeId> places(boolean coordinators) {
@@ -52,9 +63,11 @@ public final class Nodes {
         return !held.contains(node) && process(node).isReady();
     }
 
-    /** Nodes of a kind that are free. */
+    /** Nodes of a kind that are free and not spared. */
     public List<NodeId> free(boolean coordinators) {
-        return places(coordinators).filter(this::isFree).toList();
+        return places(coordinators)
+                .filter(node -> isFree(node) && !spared.contains(node))
+                .toList();
     }
 
     /** One of those by chance, if there is any. */

@@ -1,4 +1,4 @@
-package io.akkord.samples.bench.inference;
+package io.akkord.samples.learn;
 
 import ai.onnxruntime.OnnxJavaType;
 import ai.onnxruntime.OnnxTensor;
@@ -32,9 +32,9 @@ import org.bytedeco.opencv.opencv_core.Size;
  * Classifies files with OpenCV and ONNX Runtime alone. The threads share one session, take the next file when they are
  * free, and reuse their input tensors.
  */
-final class PlainLoop implements AutoCloseable {
+public final class PlainLoop implements AutoCloseable {
 
-    static final int SIDE = 224;
+    public static final int SIDE = 224;
 
     private static final int SHORTER_SIDE = 256;
     private static final double WHITE = 255;
@@ -49,7 +49,7 @@ final class PlainLoop implements AutoCloseable {
     private final ExecutorService pool;
 
     /** @param network takes one image with its channels first, as floats of 32 or 16 bits */
-    PlainLoop(byte[] network, int threads) throws OrtException {
+    public PlainLoop(byte[] network, int threads) throws OrtException {
         opencv_core.setNumThreads(1);
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
             options.setIntraOpNumThreads(1);
@@ -64,7 +64,7 @@ final class PlainLoop implements AutoCloseable {
     }
 
     /** Returns the number of the most probable class of each file. */
-    List<Integer> classify(List<String> files) throws InterruptedException, ExecutionException {
+    public List<Integer> classify(List<String> files) throws InterruptedException, ExecutionException {
         int[] labels = new int[files.size()];
         AtomicInteger next = new AtomicInteger();
         Callable<int[]> loop = () -> classify(files, next, labels);

@@ -1,4 +1,4 @@
-package io.akkord.samples.bench.inference;
+package io.akkord.samples.learn;
 
 import io.akkord.learn.onnx.format.OnnxWriter;
 import java.util.Arrays;
@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Random;
 
 /** Writes an untrained classifier that squeezes and expands its channels like SqueezeNet, and costs about as much. */
-final class SeededClassifier {
+public final class SeededClassifier {
 
     private static final int SIDE = 224;
     private static final int CLASSES = 1000;
@@ -19,7 +19,7 @@ final class SeededClassifier {
     private SeededClassifier() {}
 
     /** Returns the ONNX file, which is always the same. */
-    static byte[] onnx() {
+    public static byte[] onnx() {
         return new SeededClassifier().write();
     }
 

@@ -1,16 +1,16 @@
-package io.akkord.samples.bench;
+package io.akkord.samples.support;
 
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
 
 /** The size of the files below a directory in which another process is working. */
-final class DiskBytes {
+public final class DiskBytes {
 
     private DiskBytes() {}
 
     /** A directory or file that does not exist, or disappears meanwhile, counts as empty. */
-    static long of(Path path) {
+    public static long of(Path path) {
         File[] children = path.toFile().listFiles();
         return children == null
                 ? path.toFile().length()
