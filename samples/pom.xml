@@ -46,6 +46,12 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only Scala's own signatures show that a member is private[akka]. -->
+    <dependency>
+      <groupId>org.scala-lang</groupId>
+      <artifactId>scala-reflect</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- To be built before its packages are looked at; with its classes, hdfs: would not be WebHDFS. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -34,6 +34,7 @@ class ArchitectureTest {
     private static final String CORE = "io.akkord.core..";
     private static final String PERSISTENCE = "io.akkord.persistence..";
     private static final String PROTOCOL = "io.akkord.*.protocol..";
+    private static final String INTERNALS = "src/test/resources/akka-internals.txt";
 
     /** The entry point, the command line and the samples, whose job is to print. */
     private static final String[] COMMAND_LINE = {"io.akkord", "io.akkord.cluster.cli..", "io.akkord.samples.."};
@@ -109,33 +110,22 @@ class ArchitectureTest {
         check(slices().matching("io.akkord.core.(**)").should().beFreeOfCycles());
     }
 
-    /** They may change with any version of Akka. */
+    /** They may change with any version of Akka or Scala, so this is the list to review before an upgrade. */
     @Test
-    void whatAkkaKeepsToItselfIsUsedInFewPlaces() {
-        check(noClasses()
-                .that()
-                .resideInAPackage(ALL)
-                .and()
-                .haveNameNotMatching(
-                        "io\\.akkord\\.cluster\\.node\\.(CoordinatorDowning|CoordinatorStrategy|MembershipWatch|Remoting)"
-                                + "|io\\.akkord\\.actors\\.membership\\.(EagerGossip|JoinRequestMailbox).*")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("akka.cluster.sbr", "akka.remote.artery")
-                        .or(describe("are internal to the cluster", type -> type.getName()
-                                .matches(
-                                        "akka\\.cluster\\.(Reachability|InternalClusterAction|ClusterHeartbeat).*")))));
-    }
-
-    @Test
-    void oneClassUsesTheInternalsOfTypedPersistence() {
-        check(noClasses()
-                .that()
-                .resideInAPackage(ALL)
-                .and()
-                .haveNameNotMatching("io\\.akkord\\.actors\\.entity\\.EventSourcedEntity.*")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("akka.persistence.typed.internal"));
+    void everyUseOfTheInternalsOfAkkaAndScalaIsListed() throws IOException {
+        List<String> listed = new ArrayList<>();
+        String user = "";
+        for (String line : Files.readAllLines(Path.of(INTERNALS))) {
+            if (line.startsWith(" ")) {
+                listed.add(user + " uses " + line.strip());
+            } else if (!line.isBlank() && !line.startsWith("#")) {
+                assertThat(line).as("a class and the reason in %s", INTERNALS).matches("\\S+: \\S.*");
+                user = line.substring(0, line.indexOf(':'));
+            }
+        }
+        assertThat(AkkaInternals.uses())
+                .as("use public API, or bring %s up to date", INTERNALS)
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     @Test
