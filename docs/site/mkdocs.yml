@@ -170,5 +170,6 @@ nav:
       - development/extending.md
       - development/simulation.md
       - development/chaos.md
+      - development/developer-commands.md
       - development/releasing.md
       - adr/README.md

@@ -1,6 +1,5 @@
 package io.akkord.samples.docs;
 
-import io.akkord.cluster.cli.AllCommands;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +16,24 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Generates the reference of the command line from its help texts. */
 final class CommandPages {
 
-    private static final Set<String> SAMPLES = Set.of("demo", "run", "run-workflow", "bench", "chaos");
+    private static final Set<String> SAMPLES = Set.of("demo", "run", "run-workflow");
+
+    /** These commands and their subcommands get one line each on the page for developers. */
+    private static final Set<String> FOR_DEVELOPERS = Set.of(
+            "akkord bench",
+            "akkord chaos",
+            "akkord journal lab",
+            "akkord run drill",
+            "akkord run failover",
+            "akkord simulate exhaustive",
+            "akkord simulate leases",
+            "akkord simulate mutants",
+            "akkord simulate run",
+            "akkord simulate sharing",
+            "akkord simulate soak",
+            "akkord simulate streams",
+            "akkord warm-up");
+
     /** An option, a setting or an environment variable, with the value that is assigned to it. */
     private static final String CODE =
             "(?<![\\w-])(?:--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*+)++(?!\\.?[\\w*])|[A-Z]+_[A-Z_]+)"
@@ -33,8 +49,8 @@ final class CommandPages {
             # Commands
 
             The `akkord` command starts nodes, submits programs, runs SQL queries, and inspects graphs and journals. Call it as
-            `./akkord` in a source checkout and as `bin/akkord` in an unpacked archive. The demo, the samples and the benchmarks
-            are described under [Sample and benchmark commands](sample-commands.md).
+            `./akkord` in a source checkout and as `bin/akkord` in an unpacked archive. The [sample commands](sample-commands.md) and
+            the [developer commands](../development/developer-commands.md) have their own pages.
 
             %s
             ## Options of every command
@@ -46,33 +62,48 @@ final class CommandPages {
 
     private static final String SAMPLE_COMMANDS =
             """
-            # Sample and benchmark commands
+            # Sample commands
 
-            These commands run the demo, the sample programs, the benchmarks and the chaos tests. The server archive does not
-            include them. They have the same common options and exit codes as the [other commands](commands.md).
+            These commands run the demo and the sample programs, which the server archive does not include. They have the same
+            common options and exit codes as the [other commands](commands.md).
 
             %s""";
 
+    private static final String DEVELOPER_COMMANDS =
+            """
+            # Developer commands
+
+            These commands test and measure Akkord itself. Add `--help` to see what a command checks and which options it has.
+            [Simulation](simulation.md), [chaos tests](chaos.md) and [Performance](../performance.md) explain how to use them.
+
+            %s
+            """;
+
     private CommandPages() {}
 
-    /** Returns the text of each page by its file name. */
+    /** Returns the text of each page by its path below {@code docs}. */
     static Map<String, String> of(CommandSpec root) {
         Map<Boolean, List<CommandSpec>> groups =
-                subcommands(root).collect(Collectors.partitioningBy(command -> SAMPLES.contains(command.name())));
+                forUsers(root).collect(Collectors.partitioningBy(command -> SAMPLES.contains(command.name())));
         String exitCodes = table(
                 "Code",
                 root.usageMessage().exitCodeList().entrySet().stream()
                         .map(code -> row(code.getKey().strip(), prose(code.getValue()))));
         String options = table("Option", root.options().stream().map(CommandPages::row));
+        Stream<String> summaries =
+                forDevelopers(root).map(command -> row("`" + command.qualifiedName() + "`", summary(command)));
         return Map.of(
-                "commands.md",
+                "reference/commands.md",
                 page(COMMANDS.formatted(index(groups.get(false)), options, exitCodes), groups.get(false)),
-                "sample-commands.md",
-                page(SAMPLE_COMMANDS.formatted(index(groups.get(true))), groups.get(true)));
+                "reference/sample-commands.md",
+                page(SAMPLE_COMMANDS.formatted(index(groups.get(true))), groups.get(true)),
+                "development/developer-commands.md",
+                DEVELOPER_COMMANDS.formatted(table("Command", summaries)) + NOTICE);
     }
 
     private static String page(String introduction, List<CommandSpec> commands) {
-        return introduction + sections(commands.stream(), "##") + "\n" + NOTICE;
+        SharedOptions shared = new SharedOptions(commands.stream().flatMap(CommandPages::withSubcommands));
+        return introduction + sections(commands.stream(), "##", shared) + shared.sections() + "\n" + NOTICE;
     }
 
     private static String index(List<CommandSpec> commands) {
@@ -80,20 +111,22 @@ final class CommandPages {
                 "Command",
                 commands.stream()
                         .map(command -> row(
-                                "[" + command.name() + "](#" + command.qualifiedName("-") + ")",
-                                prose(command.usageMessage().description()[0]))));
+                                "[" + command.name() + "](#" + command.qualifiedName("-") + ")", summary(command))));
     }
 
-    private static String sections(Stream<CommandSpec> commands, String level) {
-        return commands.map(command -> section(command, level) + sections(subcommands(command), "###"))
+    private static String summary(CommandSpec command) {
+        return prose(command.usageMessage().description()[0]);
+    }
+
+    private static String sections(Stream<CommandSpec> commands, String level, SharedOptions shared) {
+        return commands.map(command -> section(command, level, shared) + sections(forUsers(command), "###", shared))
                 .collect(Collectors.joining());
     }
 
-    private static String section(CommandSpec command, String level) {
+    private static String section(CommandSpec command, String level, SharedOptions shared) {
         List<ArgSpec> arguments = Stream.<ArgSpec>concat(
-                        command.positionalParameters().stream(),
-                        command.options().stream().filter(option -> !AllCommands.isOfAll(option)))
-                .filter(argument -> !argument.hidden())
+                        command.positionalParameters().stream().filter(parameter -> !parameter.hidden()),
+                        shared.ownOptions(command))
                 .toList();
         command.usageMessage().abbreviateSynopsis(true).autoWidth(false).width(200);
         String synopsis = new CommandLine.Help(command, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -103,7 +136,8 @@ final class CommandPages {
                 + paragraphs(command.usageMessage().description())
                 + (arguments.isEmpty()
                         ? ""
-                        : "\n" + table("Argument or option", arguments.stream().map(CommandPages::row)))
+                        : "\n" + table("Argument", arguments.stream().map(CommandPages::row)))
+                + shared.links(command)
                 + paragraphs(command.usageMessage().footer());
     }
 
@@ -118,7 +152,7 @@ final class CommandPages {
                 .replace("```\n\n```text\n", "");
     }
 
-    private static String row(ArgSpec argument) {
+    static String row(ArgSpec argument) {
         String name = argument instanceof OptionSpec option
                 ? String.join("`, `", option.names()) + (option.arity().max() == 0 ? "" : " " + label(option))
                 : label(argument);
@@ -141,7 +175,7 @@ final class CommandPages {
         return "| " + name + " | " + description + " |\n";
     }
 
-    private static String table(String heading, Stream<String> rows) {
+    static String table(String heading, Stream<String> rows) {
         return row(heading, "Description") + "|---|---|\n" + rows.collect(Collectors.joining());
     }
 
@@ -161,10 +195,29 @@ final class CommandPages {
         });
     }
 
+    private static Stream<CommandSpec> withSubcommands(CommandSpec command) {
+        return Stream.concat(Stream.of(command), forUsers(command).flatMap(CommandPages::withSubcommands));
+    }
+
+    private static Stream<CommandSpec> forUsers(CommandSpec command) {
+        return visible(command).filter(below -> !FOR_DEVELOPERS.contains(below.qualifiedName()));
+    }
+
+    private static Stream<CommandSpec> forDevelopers(CommandSpec command) {
+        if (!FOR_DEVELOPERS.contains(command.qualifiedName())) {
+            return subcommands(command).flatMap(CommandPages::forDevelopers);
+        }
+        return visible(command).findAny().isPresent() ? visible(command) : Stream.of(command);
+    }
+
+    private static Stream<CommandSpec> visible(CommandSpec command) {
+        return subcommands(command).filter(below -> !below.usageMessage().hidden());
+    }
+
     private static Stream<CommandSpec> subcommands(CommandSpec command) {
         return command.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
-                .filter(below -> !below.helpCommand() && !below.usageMessage().hidden());
+                .filter(below -> !below.helpCommand());
     }
 }

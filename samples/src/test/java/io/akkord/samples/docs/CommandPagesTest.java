@@ -16,7 +16,7 @@ class CommandPagesTest {
     void theReferenceOfCommandsIsWhatTheHelpTextsSay() throws IOException {
         for (Map.Entry<String, String> page :
                 CommandPages.of(AllCommands.root().getCommandSpec()).entrySet()) {
-            Path file = Path.of("../docs/reference", page.getKey());
+            Path file = Path.of("../docs", page.getKey());
             if (Boolean.getBoolean("regenerate")) {
                 Files.writeString(file, page.getValue());
             }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "Turns images into line drawings in one durable graph.",
             "The graph reads each image, halves its brightness, converts it to grayscale, detects its"
                     + " edges, resizes it to 100 x 100 pixels and saves it.",
-            "A digest of all results is printed to standard output. The digest of the results stays the same if you"
+            "A digest of all results is printed to standard output. It stays the same if you"
                     + " kill a process with --kill."
         })
 public final class DemoCommand implements Callable<Integer> {

@@ -41,8 +41,7 @@ public final class ExplainCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "TASK",
-            description = "Selects a task by its key, its output name or its number. Default: the command explains the"
-                    + " entire graph.")
+            description = "Selects a task by its key, its output name or its number. Default: the" + " entire graph.")
     private @Nullable String task;
 
     public ExplainCommand(CommandContext context) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
         name = "list",
         description = {
             "Lists the graphs and streams of a cluster.",
-            "For each graph, the list shows the state, the age and the owner. For each stream, the list shows"
+            "For each graph, the list shows the state, the age and the owner. For each stream, it shows"
                     + " the throughput, lag, watermark and state size.",
             "Without filters, the list has all unfinished graphs and the last 20 finished graphs."
         })

@@ -38,7 +38,7 @@ public final class ResultCommand implements Callable<Integer> {
             index = "1..*",
             arity = "0..1",
             paramLabel = "KEY",
-            description = "Selects one task by its key. Default: the command prints all outputs of the graph.")
+            description = "Selects one task by its key. Default: all outputs of the graph.")
     private List<String> key = new ArrayList<>();
 
     @Option(

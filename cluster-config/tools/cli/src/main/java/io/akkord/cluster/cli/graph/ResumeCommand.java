@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "resume",
         description = {
             "Resumes paused, failed or blocked graphs.",
-            "By default, the command resumes paused graphs. With options, the command resumes graphs that have failed,"
+            "By default, the command resumes paused graphs. With options, it resumes graphs that have failed,"
                     + " whose code has changed, or whose replay has diverged by making a different call than the"
                     + " journal recorded, and graphs that wait for a lost result.",
             "A graph that was merely interrupted, for example by a crash, resumes automatically."

@@ -77,8 +77,8 @@ public final class SubmitCommand implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            description = "Waits for the submitted graphs after the main method returns. The exit code reports the"
-                    + " outcome of the submitted graphs.")
+            description = "Waits for the submitted graphs after the main method returns. The exit code reports their"
+                    + " outcome.")
     private boolean wait;
 
     public SubmitCommand(CommandContext context) {

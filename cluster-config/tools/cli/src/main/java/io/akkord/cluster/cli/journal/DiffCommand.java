@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description = {
             "Compares two runs.",
-            "The command compares results, task states, the time per operation and the workers on which tasks ran. The"
-                    + " command can read only journals that no process has open.",
+            "The command compares results, task states, the time per operation and the workers on which tasks ran. It"
+                    + " can read only journals that no process has open.",
             "The exit code is 0 if both runs produced the same results, and 1 otherwise."
         })
 public final class DiffCommand implements Callable<Integer> {

@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
         name = "replay",
         description = {
             "Shows the state of a graph at any point in its history.",
-            "The command computes the state from all events, and again from each snapshot and the events after it. The"
-                    + " command reports an error if a snapshot leads to a different state than the full history."
+            "The command computes the state from all events, and again from each snapshot and the events after it. It"
+                    + " reports an error if a snapshot leads to a different state than the full history."
         })
 final class JournalReplayCommand implements Callable<Integer> {
 

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks a journal or a backup for damage.",
             "The command checks event histories, journal files, snapshots, stored results, code that programs have"
-                    + " sent and stream state, and reports where each problem is. The command changes nothing.",
+                    + " sent and stream state, and reports where each problem is. It changes nothing.",
             "The exit code is 0 if all acknowledged data is intact, and 7 if any data is damaged."
         })
 final class JournalVerifyCommand implements Callable<Integer> {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "Diagnoses why a node cannot start or join a cluster.",
             "The command accepts the options of \"akkord node\" and checks the settings, network,"
                     + " certificates, clock, disks and database.",
-            "The command prints one line per check. The first check that failed is printed again with a remedy, and"
+            "It prints one line per check. The first check that failed is printed again with a remedy, and"
                     + " determines the exit code."
         })
 public final class DoctorCommand implements Callable<Integer> {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Parameters;
         name = "token",
         description = {
             "Creates an access token for a user.",
-            "The command writes the token to a file and prints a setting with the token's hash. Add the setting that"
-                    + " the command prints to the configuration of every coordinator."
+            "The command writes the token to a file and prints a setting with the token's hash. Add that setting"
+                    + " to the configuration of every coordinator."
         })
 public final class TokenCommand implements Callable<Integer> {
 

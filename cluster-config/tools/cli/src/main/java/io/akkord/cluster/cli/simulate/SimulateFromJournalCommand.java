@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         description = {
             "Predicts how long a recorded run would take on another cluster.",
             "The command first simulates the completed run unchanged, which shows how far the simulation is from the"
-                    + " real run time. The command then simulates the recorded run with the cluster size or scheduling"
+                    + " real run time. It then simulates the run with the cluster size or scheduling"
                     + " policy that you choose.",
             "Tasks keep their recorded run times, so the prediction ignores contention between workers"
                     + " that share processors."
