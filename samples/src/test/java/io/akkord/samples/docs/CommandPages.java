@@ -24,6 +24,7 @@ final class CommandPages {
             "akkord chaos",
             "akkord journal lab",
             "akkord run drill",
+            "akkord run endurance",
             "akkord run failover",
             "akkord simulate exhaustive",
             "akkord simulate leases",
