@@ -2,6 +2,11 @@ package io.akkord.array;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.array.store.ArrayFile;
+import io.akkord.array.store.InputVersions;
+import io.akkord.array.store.Stack;
+import io.akkord.array.store.Zarr;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +110,11 @@ public final class ChunkedArrays {
      * is one.
      */
     public Block compute(Chunked array) {
-        return run(array.task());
+        Task<Block> task = array.task();
+        if (graph != null) {
+            InputVersions.check(session, graph, task);
+        }
+        return run(task);
     }
 
     /** Writes an array in version 3 of the Zarr format, like {@link #writeZarr(Chunked, String, int)}. */
@@ -128,7 +137,7 @@ public final class ChunkedArrays {
      * @see ZarrArrays#save(Chunked, String, int)
      */
     public void writeZarr(Chunked array, String url, int version) {
-        run(ZarrArrays.save(array, url, version));
+        write(ZarrArrays.save(array, url, version), ArrayFile.of(url), Zarr::exists);
     }
 
     /**
@@ -146,7 +155,26 @@ public final class ChunkedArrays {
      * @see NumpyFiles#saveStack(Chunked, String)
      */
     public List<String> writeNpyStack(Chunked array, String url) {
-        return run(Task.gather(NumpyFiles.saveStack(array, url)));
+        return write(Task.gather(NumpyFiles.saveStack(array, url)), ArrayFile.of(url), Stack::exists);
+    }
+
+    private interface OutputTest {
+        boolean exists(ArrayFile directory) throws IOException;
+    }
+
+    private <T> T write(Task<T> task, ArrayFile directory, OutputTest output) {
+        if (graph == null || !InputVersions.check(session, graph, task)) {
+            return run(task);
+        }
+        T result = run(task);
+        try {
+            if (!output.exists(directory)) {
+                InputVersions.warn(graph, "its output " + directory + " has been deleted");
+            }
+        } catch (IOException e) {
+            InputVersions.warn(graph, "its output " + directory + " cannot be checked (" + e.getMessage() + ")");
+        }
+        return result;
     }
 
     private <T> T run(Task<T> task) {

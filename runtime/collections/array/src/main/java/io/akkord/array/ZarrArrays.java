@@ -1,11 +1,13 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
 import io.akkord.array.store.ArrayFile;
 import io.akkord.array.store.Sources;
+import io.akkord.array.store.StagedZarr;
 import io.akkord.array.store.StoredPart;
 import io.akkord.array.store.Zarr;
 import io.akkord.array.store.ZarrMeta;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Reads and writes arrays in versions 2 and 3 of the Zarr format.
@@ -70,8 +73,8 @@ public final class ZarrArrays {
      * Returns a task that writes an array in Zarr format and returns the directory. <b>Nothing is written until the task
      * is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      *
-     * <p>The writes are idempotent effects. An existing array in the directory is removed as soon as saving starts, and
-     * the new array becomes visible after all its chunks are written.
+     * <p>The writes are idempotent effects. An existing array in the directory remains until all new chunks are
+     * written, and is then replaced.
      *
      * <p>The array is rechunked to the shape of its first chunk. Each chunk is written uncompressed by a separate task,
      * so the array may be larger than memory.
@@ -104,12 +107,33 @@ public final class ZarrArrays {
         List<Task<Block>> tasks = new Lowering(List.of(node)).all(node);
         Sources.of(tasks).refuseZarr(directory);
         String path = directory.url();
+        List<Zarr.Chunk> chunks = IntStream.range(0, tasks.size())
+                .mapToObj(i -> new Zarr.Chunk(
+                        path, meta, node.chunks().place(i), node.chunks().chunkShape(i)))
+                .toList();
+        Task<String> prefix = Task.call(StagedZarr::begin, path).effect();
+        List<Task<StagedZarr.Part>> parts = IntStream.range(0, tasks.size())
+                .mapToObj(i -> Task.combine(StagedZarr::write, prefix, Task.literal(chunks.get(i)), tasks.get(i))
+                        .effect())
+                .toList();
+        return Task.combine(
+                        StagedZarr::complete,
+                        Task.literal(path),
+                        Task.literal(meta),
+                        Task.literal(version),
+                        Task.gather(parts))
+                .effect()
+                .before(ClusterFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
+    }
+
+    /** Builds the tasks of release 0.3, which remove the existing array first. */
+    private static Task<String> saveInPlace(
+            String path, ZarrMeta meta, int version, List<Zarr.Chunk> chunks, List<Task<Block>> tasks) {
         Task<String> begun = Task.call(Zarr::begin, path).effect();
         List<Task<String>> written = new ArrayList<>();
         for (int i = 0; i < tasks.size(); i++) {
-            Zarr.Chunk chunk = new Zarr.Chunk(
-                    path, meta, node.chunks().place(i), node.chunks().chunkShape(i));
-            written.add(Task.combine(Zarr::writeAfter, begun, Task.literal(chunk), tasks.get(i))
+
+            written.add(Task.combine(Zarr::writeAfter, begun, Task.literal(chunks.get(i)), tasks.get(i))
                     .effect());
         }
         return Task.combine(

@@ -3,6 +3,7 @@ package io.akkord.array;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OpenGraph;
@@ -123,5 +124,30 @@ class ChunkedArraysTest {
         assertThatThrownBy(() -> job.writeNpyStack(numbers().plus(1), at("out")))
                 .isInstanceOf(GraphRejectedException.class);
         assertThatThrownBy(() -> job.writeNpyStack(numbers(), at("other"))).isInstanceOf(GraphRejectedException.class);
+    }
+
+    @Test
+    void aRepeatedNamedCallWarnsIfItsInputHasChangedOrItsOutputIsGone() throws IOException {
+        arrays.writeZarr(numbers(), at("in"));
+        arrays.writeNpyStack(numbers(), at("stack"));
+        Chunked sum = arrays.zarr(at("in")).plus(arrays.npyStack(at("stack")));
+        ChunkedArrays job = arrays.named("job");
+        for (int call = 0; call < 2; call++) {
+            assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
+        }
+
+        Files.delete(folder.resolve("out/zarr.json"));
+        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out"))))
+                .contains("has been deleted")
+                .doesNotContain("have changed");
+        arrays.writeZarr(numbers().plus(1), at("in"));
+        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
+
+        session.delete(GraphId.of("job"));
+        for (int call = 0; call < 2; call++) {
+            assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
+        }
+        arrays.writeNpyStack(numbers().plus(1), at("stack"));
+        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
     }
 }

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
 import io.akkord.array.store.Npy;
+import io.akkord.array.store.StagedZarr;
+import io.akkord.array.store.Zarr;
+import io.akkord.array.store.ZarrMeta;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,9 +76,18 @@ class SavedOverTest {
 
     @ParameterizedTest
     @CsvSource({"2, 2", "2, 3", "3, 2", "3, 3"})
-    void aZarrArrayThatIsSavedInPartCannotBeOpened(int before, int after) {
+    void aZarrArrayStaysUntilItsReplacementIsComplete(int before, int after) {
         session.compute(ZarrArrays.save(numbers(0), folder, before));
-        assertThatThrownBy(() -> session.compute(ZarrArrays.save(failing(50), folder, after)));
+        Chunked half = Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3);
+        assertThatThrownBy(() -> session.compute(ZarrArrays.save(half, folder, after)));
+
+        assertThat(ZarrArrays.open(folder).compute(session))
+                .isEqualTo(numbers(0).compute(session));
+    }
+
+    @Test
+    void aNewZarrArrayThatIsSavedInPartCannotBeOpened() {
+        assertThatThrownBy(() -> session.compute(ZarrArrays.save(failing(50), folder, 3)));
         assertThatThrownBy(() -> ZarrArrays.open(folder)).hasMessageContaining("still being saved");
     }
 
@@ -154,5 +168,29 @@ class SavedOverTest {
         Chunked opened = NumpyFiles.open(file).plus(1);
         Npy.write(file.toString(), Block.of(new long[] {1, 2}));
         assertThatThrownBy(() -> opened.compute(session)).hasStackTraceContaining("array of long of shape (2,) now");
+    }
+
+    @Test
+    void theReplacementOfAZarrArrayCanBeRepeatedButRefusesADeletedChunk() throws IOException {
+        session.compute(
+                ZarrArrays.save(Create.of(Block.of(new long[] {1, 2}), Chunks.regular(new long[] {2}, 1)), folder, 3));
+        String path = folder.toString();
+        ZarrMeta meta = ZarrMeta.of(DType.LONG, new long[] {2}, new int[] {1}, 3);
+        String prefix = StagedZarr.begin(path);
+        IntFunction<StagedZarr.Part> write = i -> StagedZarr.write(
+                prefix, new Zarr.Chunk(path, meta, new int[] {i}, new int[] {1}), Block.of(new long[] {7 + i}));
+        List<StagedZarr.Part> parts = List.of(write.apply(0), write.apply(1));
+
+        Files.delete(Path.of(parts.get(1).file()));
+        assertThatThrownBy(() -> StagedZarr.complete(path, meta, 3, parts)).hasMessageContaining("has been deleted");
+        assertThat(ZarrArrays.open(folder).compute(session).longs()).containsExactly(1, 2);
+
+        Files.move(Path.of(write.apply(1).file()), Path.of(parts.get(1).target()), StandardCopyOption.REPLACE_EXISTING);
+        Files.delete(folder.resolve("zarr.json"));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            StagedZarr.complete(path, meta, 3, parts);
+            assertThat(ZarrArrays.open(folder).compute(session).longs()).containsExactly(7, 8);
+        }
+        assertThat(folder).isDirectoryNotContaining("glob:**.part-*");
     }
 }

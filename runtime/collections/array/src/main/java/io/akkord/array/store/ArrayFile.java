@@ -112,12 +112,12 @@ public record ArrayFile(String url) {
                 cause);
     }
 
-    private Storage storage() {
+    Storage storage() {
         return Storage.guardedUnlessLocal(url);
     }
 
     /** In a URL two dots take back the name before them; in a path they lead out of where a link has led. */
-    private String located() {
+    String located() {
         return path().filter(path -> LocalPath.withSlashes(url).contains("/.."))
                 .map(path -> real(path.resolveSibling(""))
                         .resolve(path.getFileName())

@@ -18,6 +18,11 @@ public final class Stack {
         return file(ArrayFile.of(directory), number).url();
     }
 
+    /** Whether a directory has the first file of a stack, which is written last. */
+    public static boolean exists(ArrayFile directory) throws IOException {
+        return file(directory, 0).exists();
+    }
+
     private static ArrayFile file(ArrayFile directory, int number) {
         return directory.resolve(number + ".npy");
     }

@@ -65,16 +65,25 @@ public final class Zarr {
     public static String begin(String directory) {
         ArrayFile path = ArrayFile.of(directory);
         try {
-            if (path.resolve(".zgroup").exists() || isGroup(path.resolve(THIRD))) {
-                throw new IllegalStateException(directory
-                        + " is a Zarr group; save the array under a name in it, such as " + path.resolve("array"));
-            }
+            refuseGroup(path);
             path.resolve(SECOND).delete();
             path.resolve(THIRD).delete();
             return directory;
         } catch (IOException e) {
             throw path.failed("replace the array in", e);
         }
+    }
+
+    static void refuseGroup(ArrayFile path) throws IOException {
+        if (path.resolve(".zgroup").exists() || isGroup(path.resolve(THIRD))) {
+            throw new IllegalStateException(path.url() + " is a Zarr group; save the array under a name in it, such as "
+                    + path.resolve("array"));
+        }
+    }
+
+    /** Whether a directory has the metadata of an array. */
+    public static boolean exists(ArrayFile directory) throws IOException {
+        return directory.resolve(SECOND).exists() || directory.resolve(THIRD).exists();
     }
 
     private static boolean isGroup(ArrayFile metadata) throws IOException {
@@ -89,17 +98,21 @@ public final class Zarr {
 
     /** Writes a chunk, whole or not at all, and returns its file's path. */
     public static String write(Chunk chunk, Block block) {
+        ArrayFile file = chunk.file();
+        file.write(Storage.Content.of(bytesOf(chunk, block)));
+        return file.url();
+    }
+
+    static byte[] bytesOf(Chunk chunk, Block block) {
         Block whole = block;
         if (!Arrays.equals(block.shape(), chunk.meta().chunk())) {
             int[] origin = new int[block.rank()];
             whole = Rearrangement.assemble(
                     new Rearrangement.Assembly(chunk.meta().chunk(), List.of(origin)), List.of(block));
         }
-        ArrayFile file = chunk.file();
-        file.write(Storage.Content.of(ElementCode.parse(chunk.meta().code())
+        return ElementCode.parse(chunk.meta().code())
                 .write(whole.data(), 0, whole.size())
-                .array()));
-        return file.url();
+                .array();
     }
 
     /** Writes the metadata, without which there is no array, and returns the directory. */
