@@ -86,7 +86,8 @@ public record Image(String name, byte[] bytes) {
     }
 
     byte[] encode(String ending, int quality) {
-        return encoded().decode(List.of(), picture -> picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality));
+        return encoded()
+                .decode(List.of(), picture -> picture.encode(name, ending.equals("jpg") ? "jpeg" : ending, quality));
     }
 
     /** Returns the width in pixels, which is read from the header. */

@@ -133,7 +133,7 @@ public final class ImageTasks {
     /** Writing twice does no harm: the file is there wholly or not at all, and the same each time. */
     private static Saved save(Picture picture, String target, int quality) {
         String ending = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        byte[] encoded = picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality);
+        byte[] encoded = picture.encode(FileNames.bare(target), ending.equals("jpg") ? "jpeg" : ending, quality);
         try {
             FileNames.write(target, Storage.Content.of(encoded));
             return OutputFiles.saved(target, encoded);

@@ -13,6 +13,7 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Mask;
 import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import javax.imageio.IIOImage;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageWriter;
+import javax.imageio.stream.ImageOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImageValuesTest {
 
@@ -202,5 +209,46 @@ class ImageValuesTest {
                 .containsOnly(0);
         assertThatThrownBy(() -> Image.of("small", noise(9, 9, 3)).withMask(lower))
                 .hasMessageContaining("the mask has 100x100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tiff", "gif"})
+    void theFurtherPagesOfAFileAreReported(String format) throws IOException {
+        Path several = withPages(format, 2);
+        Path single = withPages(format, 1);
+
+        assertThat(Warnings.during(() -> Image.read(several.toString()).raster()))
+                .containsOnlyOnce("only the first");
+        assertThat(Warnings.during(() -> LargeImages.open(several, 8))).containsOnlyOnce("only the first");
+        assertThat(Warnings.during(() -> Image.read(single.toString()).raster()))
+                .isEmpty();
+    }
+
+    private Path withPages(String format, int pages) throws IOException {
+        Path file = folder.resolve(pages + "." + format);
+        ImageWriter writer = ImageIO.getImageWritersByFormatName(format).next();
+        try (ImageOutputStream out = ImageIO.createImageOutputStream(file.toFile())) {
+            writer.setOutput(out);
+            writer.prepareWriteSequence(null);
+            for (int page = 0; page < pages; page++) {
+                writer.writeToSequence(
+                        new IIOImage(new BufferedImage(4, 4, BufferedImage.TYPE_BYTE_GRAY), null, null), null);
+            }
+            writer.endWriteSequence();
+        }
+        return file;
+    }
+
+    @Test
+    void aFormatThatDropsEightOfSixteenBitsIsReported() {
+        Image deep = Image.of("deep", Raster.of16Bits(2, 1, 1, new short[] {300, 4000}));
+        String jpeg = folder.resolve("a.jpg").toString();
+
+        assertThat(Warnings.during(() -> deep.write(jpeg))).containsOnlyOnce("upper 8");
+        assertThat(Warnings.during(() -> deep.write(folder.resolve("a.png").toString())))
+                .isEmpty();
+        assertThat(Warnings.during(
+                        () -> deep.with(new ImageStep.RescaleIntensity(0, 4095)).write(jpeg)))
+                .isEmpty();
     }
 }

@@ -79,16 +79,36 @@ public final class GifScreen {
     /** Passes over what stands before the first image. */
     private void seekImage() throws IOException {
         in.seek(HEADER + 3L * colours);
+        if (nextBlock() != IMAGE) {
+            throw new IOException("it has no image");
+        }
+    }
+
+    boolean hasSecondImage() throws IOException {
+        seekImage();
+        in.seek(in.getStreamPosition() + 4 * Short.BYTES);
+        int flags = in.readUnsignedByte();
+        long palette = (flags & 0x80) == 0 ? 0 : 3L * (2 << (flags & 7));
+        // The size of the codes precedes the data.
+        in.seek(in.getStreamPosition() + palette + 1);
+        skipData();
+        return nextBlock() == IMAGE;
+    }
+
+    /** Returns the kind of the next block that is no extension. */
+    private int nextBlock() throws IOException {
         int block = in.readUnsignedByte();
         while (block == EXTENSION) {
             in.readUnsignedByte();
-            for (int length = in.readUnsignedByte(); length > 0; length = in.readUnsignedByte()) {
-                in.seek(in.getStreamPosition() + length);
-            }
+            skipData();
             block = in.readUnsignedByte();
         }
-        if (block != IMAGE) {
-            throw new IOException("it has no image");
+        return block;
+    }
+
+    private void skipData() throws IOException {
+        for (int length = in.readUnsignedByte(); length > 0; length = in.readUnsignedByte()) {
+            in.seek(in.getStreamPosition() + length);
         }
     }
 }

@@ -36,12 +36,18 @@ public final class TiffTags {
     static final int LONG8 = 16;
 
     private static final int MOST_TAGS = 4096;
+    private static final int MOST_DIRECTORIES = 64;
+    private static final int SUBFILE_TYPE = 254;
+    private static final int REDUCED_OR_MASK = 1 | 4;
     /** As many as a palette of 8 bits has; longer ones say where samples are. */
     private static final int MOST_VALUES = 3 * 256;
 
     private static final int[] SIZES = {0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 4, 0, 0, 8, 8, 8};
 
     private final Map<Integer, long[]> values = new HashMap<>();
+
+    /** Where the offset of the next directory is. */
+    private long end;
 
     private TiffTags() {}
 
@@ -59,17 +65,40 @@ public final class TiffTags {
 
     /** Reads what {@link #begins} here. Offsets count from there. */
     public static TiffTags read(ImageInputStream in, long at) throws IOException {
-        TiffTags tags = new TiffTags();
         in.seek(at + 2);
         boolean big = in.readUnsignedShort() == BigTiff.VERSION;
         in.seek(at + (big ? 8 : 4));
-        long directory = at + (big ? in.readLong() : in.readUnsignedInt());
+        return directory(in, at + (big ? in.readLong() : in.readUnsignedInt()), at, big);
+    }
+
+    /** Whether a later directory is a page of its own. Thumbnails, the levels of a pyramid and masks are not. */
+    static boolean hasSecondPage(ImageInputStream in) throws IOException {
+        in.seek(2);
+        boolean big = in.readUnsignedShort() == BigTiff.VERSION;
+        TiffTags tags = read(in, 0);
+        for (int i = 0; i < MOST_DIRECTORIES; i++) {
+            in.seek(tags.end);
+            long next = big ? in.readLong() : in.readUnsignedInt();
+            if (next == 0) {
+                return false;
+            }
+            tags = directory(in, next, 0, big);
+            if ((tags.get(SUBFILE_TYPE, 0) & REDUCED_OR_MASK) == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static TiffTags directory(ImageInputStream in, long directory, long at, boolean big) throws IOException {
+        TiffTags tags = new TiffTags();
         in.seek(directory);
         long count = big ? in.readLong() : in.readUnsignedShort();
         if (count < 0 || count > MOST_TAGS) {
             throw new IOException("its header declares " + count + " tags");
         }
         long first = in.getStreamPosition();
+        tags.end = first + count * (big ? 20 : 12);
         for (int i = 0; i < count; i++) {
             tags.readTag(in, first + (long) i * (big ? 20 : 12), at, big);
         }

@@ -1,7 +1,9 @@
 package io.akkord.image.kernel;
 
+import io.akkord.image.format.ByteInput;
 import io.akkord.image.format.ImageHeader;
 import io.akkord.image.format.JpegEnd;
+import io.akkord.image.format.Pages;
 import io.akkord.image.format.UnknownFormatException;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
@@ -52,6 +54,11 @@ final class JavaKernel implements Kernel {
         }
 
         @Override
+        public boolean has16Bits() {
+            return raster.bits() == Short.SIZE;
+        }
+
+        @Override
         public void close() {}
     }
 
@@ -64,6 +71,7 @@ final class JavaKernel implements Kernel {
     public Picture decode(String name, byte[] encoded, Decoding decoding) {
         ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
+        Pages.warnOfFurther(name, new ByteInput(encoded));
         try {
             Raster stored = JavaDecoder.decode(encoded, header, decoding.reductionOf(header), decoding.keepsDepth());
             return Orientation.upright(new JavaPicture(stored), encoded);

@@ -4,9 +4,11 @@ import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYCOLOR;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYDEPTH;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_IGNORE_ORIENTATION;
 
+import io.akkord.image.format.ByteInput;
 import io.akkord.image.format.ImageFormat;
 import io.akkord.image.format.ImageHeader;
 import io.akkord.image.format.JpegEnd;
+import io.akkord.image.format.Pages;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
 import org.bytedeco.javacpp.BytePointer;
@@ -46,6 +48,7 @@ final class OpenCvKernel implements Kernel {
                 header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
         Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
         if (!image.empty()) {
+            Pages.warnOfFurther(name, new ByteInput(encoded));
             OpenCvPicture stored = new OpenCvPicture(image, image.channels() == 3);
             if (stored.has16Bits() && !decoding.keepsDepth()) {
                 try (stored) {

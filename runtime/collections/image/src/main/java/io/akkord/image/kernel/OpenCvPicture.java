@@ -65,7 +65,8 @@ final class OpenCvPicture implements Picture {
         return new OpenCvPicture(bytes, bgr);
     }
 
-    boolean has16Bits() {
+    @Override
+    public boolean has16Bits() {
         return OpenCvRasters.has16Bits(image);
     }
 

@@ -26,6 +26,21 @@ public interface Picture extends AutoCloseable {
      */
     byte[] encode(String format, int quality);
 
+    /** Encodes like {@link #encode(String, int)}, and warns if the format drops half of the bits of the named image. */
+    default byte[] encode(String name, String format, int quality) {
+        byte[] encoded = encode(format, quality);
+        if (has16Bits() && !Depth.isKeptBy(format)) {
+            System.getLogger(Picture.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "The image " + name + " has 16 bits per sample, but " + format
+                                    + " keeps only the upper 8, which makes 12-bit values almost black. Write PNG or TIFF, or apply ImageStep.RescaleIntensity first.");
+        }
+        return encoded;
+    }
+
+    boolean has16Bits();
+
     @Override
     void close();
 }

@@ -3,8 +3,10 @@ package io.akkord.image.tile;
 import io.akkord.api.Operation1;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
+import io.akkord.image.format.Pages;
 import io.akkord.image.kernel.Orientation;
 import io.akkord.image.raster.ImageException;
+import io.akkord.storage.Storage;
 import java.io.IOException;
 import javax.imageio.stream.ImageInputStream;
 
@@ -23,6 +25,7 @@ public record UprightFile(TileFile stored, Orientation orientation) implements O
     public static UprightFile of(String path) {
         TileFile stored = TileFile.of(path);
         try (ImageInputStream in = StoredInput.open(path)) {
+            Pages.warnOfFurther(Storage.isUrl(path) ? Storage.resolve(path, "") : path, in);
             return new UprightFile(stored, Orientation.of(in));
         } catch (IOException e) {
             throw new ImageException("the image " + path + " cannot be read: " + e.getMessage(), e);
