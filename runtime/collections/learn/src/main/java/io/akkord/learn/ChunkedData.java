@@ -90,7 +90,9 @@ public final class ChunkedData {
                                 label.apply(i),
                                 weight.apply(i))))
                 .toList();
-        return datasets.computed(layout, target, Task.gather(partitions), none -> {});
+        Task<List<Stored>> all = Task.gather(partitions);
+        datasets.checkArrayFiles(all);
+        return datasets.computed(layout, target, all, none -> {});
     }
 
     private static IntFunction<Task<Block>> chunks(Optional<Chunked> values, int rows) {

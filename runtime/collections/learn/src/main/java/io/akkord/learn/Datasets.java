@@ -9,6 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
+import io.akkord.array.store.InputVersions;
 import io.akkord.bag.Bag;
 import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.convert.Slices;
@@ -158,6 +159,10 @@ public final class Datasets {
 
     List<StoredFile> listImages(String place) {
         return ImageFiles.list(session, place);
+    }
+
+    void checkArrayFiles(Task<?> partitions) {
+        name.ifPresent(graph -> InputVersions.check(session, graph.value(), partitions));
     }
 
     long partitionBytes() {

@@ -142,7 +142,7 @@ public final class Inference {
      *
      * <p>Values are converted to the model's feature types, so a string that contains a plain number is accepted for a
      * numeric feature. If the model expects {@code x0}, {@code x1} and so on and the table has no such columns, all
-     * columns are used in order.
+     * columns are used in order, with a warning.
      *
      * @param table the raw rows, to which the model applies its own preprocessing steps
      * @throws LearnException if the table lacks a feature of the model

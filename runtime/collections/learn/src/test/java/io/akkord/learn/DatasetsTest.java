@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Session;
 import io.akkord.array.Chunked;
+import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Create;
 import io.akkord.bag.Bags;
 import io.akkord.execution.inline.InlineSession;
@@ -184,5 +185,35 @@ class DatasetsTest {
 
         image(folder.resolve("stray.png"), 0, 0);
         assertThatThrownBy(images::classes).hasMessageContaining("stray.png has no class");
+    }
+
+    @Test
+    void aNamedDatasetWarnsIfItsArrayFilesHaveChanged() {
+        ChunkedArrays arrays = ChunkedArrays.in(session);
+        arrays.writeZarr(Create.ones(4, 2), folder.toString());
+        Runnable create =
+                () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
+        create.run();
+        assertThat(Warnings.during(create)).isEmpty();
+
+        arrays.writeZarr(Create.ones(4, 2).plus(1), folder.toString());
+
+        assertThat(Warnings.during(create)).contains("have changed");
+    }
+
+    @Test
+    void integersThatADoubleRoundsAreReportedInFeaturesAndLabels() {
+        Table table = tables.sql("select i, (1::bigint << 53) + i as id, 1e20::double as large from range(4) t(i)");
+
+        assertThat(Warnings.during(() -> datasets.of(table).number("i")))
+                .contains("\"id\" has integers")
+                .doesNotContain("\"large\"");
+        assertThat(Warnings.during(() -> datasets.of(table).times("i").number("id")))
+                .contains("\"id\" has integers");
+        assertThat(Warnings.during(() -> datasets.of(table).classes("id"))).isEmpty();
+        assertThat(Warnings.during(
+                        () -> datasets.of(Create.arange(4).plus(1L << 53).reshape(2, 2))
+                                .unlabelled()))
+                .contains("has integers");
     }
 }

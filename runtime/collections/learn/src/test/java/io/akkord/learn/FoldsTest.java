@@ -247,4 +247,15 @@ class FoldsTest {
         assertThat(session.compute(Evaluation.of(model, split.test())).logLoss())
                 .isLessThan(0.85);
     }
+
+    @Test
+    void anSvmWarnsIfItCalibratesOnRandomFolds() {
+        Dataset data = datasets.of(tables.sql("select i, i < 30 as y, 6 * y::int + sin(i) as x from range(120) t(i)"))
+                .times("i")
+                .classes("y");
+
+        assertThat(Warnings.during(
+                        () -> session.compute(Svm.rbf().withProbabilities().fit(data))))
+                .contains("calibrated on random folds");
+    }
 }

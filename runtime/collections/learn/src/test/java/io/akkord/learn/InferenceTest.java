@@ -9,6 +9,7 @@ import io.akkord.array.Chunked;
 import io.akkord.array.Create;
 import io.akkord.bag.Bags;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.convert.FeatureMatch;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predicted;
@@ -129,5 +130,17 @@ class InferenceTest {
                 .hasToString("[{file=%s/a.png, prediction=0.0}, {file=%s/b/white.png, prediction=1.0}]"
                         .formatted(folder, folder));
         assertThatThrownBy(() -> sums.predictImages(folder.toString())).hasMessageContaining("are not images");
+    }
+
+    @Test
+    void columnsThatAreTakenByPositionAreReportedWithTheirOrder() {
+        Model model = Weighing.number(Layout.ofShape(2));
+        Inference unnamed = Inference.of(session, model);
+
+        assertThat(Warnings.during(() -> unnamed.predict(tables.sql("select 10 as q, 1 as p"))))
+                .contains("by position: q, p");
+        assertThat(Warnings.during(() -> FeatureMatch.of(model, A_AND_B))).contains("by position: a, b");
+        assertThat(Warnings.during(() -> unnamed.predict(tables.sql("select 10 as x1, 1 as x0"))))
+                .isEmpty();
     }
 }

@@ -11,7 +11,7 @@ public final class Warnings {
     private Warnings() {}
 
     public static String during(Runnable work) {
-        Logger logger = Logger.getLogger("io.akkord.learn");
+        Logger logger = Logger.getLogger("io.akkord");
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         StreamHandler handler = new StreamHandler(text, new SimpleFormatter());
         logger.addHandler(handler);

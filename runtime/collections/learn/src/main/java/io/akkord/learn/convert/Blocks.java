@@ -45,11 +45,15 @@ public final class Blocks {
 
     /** For workers. Labels and weights are empty if there are none. */
     public static Examples examples(Target target, Block features, Block labels, Block weights) {
+        Rows rows = rows(LargeIntegers.warnOfRounding("features", features));
         Examples examples = target.hasClasses() && labels.dtype() == DType.LONG
                 ? Examples.ofClasses(
-                        rows(features),
+                        rows,
                         LongStream.of(labels.longs()).mapToObj(Long::toString).toList())
-                : Examples.of(rows(features), target, labels.toDoubles());
+                : Examples.of(
+                        rows,
+                        target,
+                        LargeIntegers.warnOfRounding("labels", labels).toDoubles());
         return examples.weighted(weights.toDoubles());
     }
 

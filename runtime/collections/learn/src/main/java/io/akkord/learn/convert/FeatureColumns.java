@@ -66,6 +66,9 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
             requireNumber(all.get(numbers.get(i)), wanted.timeType(wanted.name(i)));
         }
         texts.stream().map(all::get).forEach(FeatureColumns::requireText);
+        if (byOrder) {
+            FeatureMatch.warnOfPositions(names);
+        }
         return new FeatureColumns(all, numbers, texts);
     }
 

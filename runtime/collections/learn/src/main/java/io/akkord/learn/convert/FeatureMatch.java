@@ -1,5 +1,6 @@
 package io.akkord.learn.convert;
 
+import io.akkord.api.internal.UnicodeText;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
@@ -46,12 +47,28 @@ public final class FeatureMatch {
     /** Matches the rows of a dataset, and refuses them if a feature is missing or has another unit. */
     public static FeatureMatch of(Model model, Layout given) {
         FeatureMatch match = new FeatureMatch(model, given, Set.of());
+        if (isUnnamed(model.layout())
+                && !isUnnamed(given)
+                && Names.indexOf(model.layout().name(0), features(given)) < 0) {
+            warnOfPositions(features(given));
+        }
         if (!given.names().isEmpty()) {
             IntStream.range(0, match.sources.length)
                     .filter(i -> match.sources[i] < given.width())
                     .forEach(match::requireUnit);
         }
         return match;
+    }
+
+    static void warnOfPositions(List<String> columns) {
+        if (columns.size() > 1) {
+            System.getLogger(FeatureMatch.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "the features of the model have no names, so it takes the columns by position: "
+                                    + UnicodeText.truncate(String.join(", ", columns), 200)
+                                    + ". Its predictions are wrong if it was trained on another order; name the columns x0, x1 and so on to state the order");
+        }
     }
 
     private static int[] sources(Layout wanted, Layout given) {

@@ -2,11 +2,15 @@ package io.akkord.learn.convert;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.array.Block;
+import io.akkord.array.DType;
+import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -44,8 +50,41 @@ public record LargeIntegers(Map<String, List<String>> values) {
 
     private static List<Integer> candidates(FeatureColumns features) {
         return features.numbers().stream()
-                .filter(place -> features.all().get(place).type().matches("U?(BIG|HUGE)INT|DECIMAL\\(\\d\\d, ?0\\)"))
+                .filter(place -> mayBeLarge(features.all().get(place)))
                 .toList();
+    }
+
+    private static boolean mayBeLarge(Column column) {
+        return column.type().matches("U?(BIG|HUGE)INT|DECIMAL\\(\\d\\d, ?0\\)");
+    }
+
+    /** Warns of the integer columns whose values have been read beyond the range in which a double is exact. */
+    static Rows warnOfRounding(FeatureColumns columns, Rows rows) {
+        for (int i = 0; i < columns.numbers().size(); i++) {
+            Column column = columns.all().get(columns.numbers().get(i));
+            int place = i;
+            if (mayBeLarge(column)
+                    && IntStream.range(0, rows.count()).anyMatch(row -> Math.abs(rows.at(row, place)) >= 0x1p53)) {
+                warn("the column " + Sql.name(column.name()), "cast it to VARCHAR if it holds codes");
+            }
+        }
+        return rows;
+    }
+
+    static Block warnOfRounding(String what, Block block) {
+        if (block.dtype() == DType.LONG
+                && LongStream.of(block.longs()).anyMatch(value -> Math.abs((double) value) >= 0x1p53)) {
+            warn("the array of " + what, "number them from 0 if they are codes");
+        }
+        return block;
+    }
+
+    private static void warn(String subject, String advice) {
+        System.getLogger(LargeIntegers.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        subject + " has integers of 2^53 or more, which a dataset rounds; " + advice
+                                + ", or else subtract an offset or convert them to doubles");
     }
 
     public static LargeIntegers read(FeatureColumns features, Partition kept) throws SQLException, IOException {

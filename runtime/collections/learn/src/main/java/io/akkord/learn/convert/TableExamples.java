@@ -105,8 +105,10 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
     public Examples read(Partition kept, long first, int most) throws SQLException, IOException {
         try (Workspace workspace = Workspace.open()) {
             KeptRows partition = KeptRows.open(workspace, kept, features.all());
-            Rows rows = features.read(partition, first, most);
-            Examples examples = labelled(rows, only(label, labelIsText()).read(partition, first, most));
+            Rows rows = LargeIntegers.warnOfRounding(features, features.read(partition, first, most));
+            FeatureColumns labels = only(label, labelIsText());
+            Examples examples =
+                    labelled(rows, LargeIntegers.warnOfRounding(labels, labels.read(partition, first, most)));
             return examples.weighted(
                     only(weight, false).read(partition, first, most).numbers());
         }

@@ -37,11 +37,18 @@ public final class InnerSplits {
         try {
             folds = data.folds(count, seed);
         } catch (LearnException tooFew) {
-            return withoutSplitKey(data).folds(count, seed);
+            return randomFolds(data, count, seed);
         }
-        return data.splitKey().isEmpty() || haveAllClasses(data, folds)
-                ? folds
-                : withoutSplitKey(data).folds(count, seed);
+        return data.splitKey().isEmpty() || haveAllClasses(data, folds) ? folds : randomFolds(data, count, seed);
+    }
+
+    private static List<Split> randomFolds(Dataset data, int count, long seed) {
+        List<Split> random = withoutSplitKey(data).folds(count, seed);
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the probabilities are calibrated on random folds, which may make them too confident,"
+                        + " because there are too few times or groups with each class; add such rows, or train without probabilities");
+        return random;
     }
 
     private static boolean haveAllClasses(Dataset data, List<Split> folds) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.akkord.api.Session;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Python;
+import io.akkord.learn.Warnings;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Intake;
@@ -14,6 +15,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.tree.Boosting;
 import java.io.IOException;
@@ -177,5 +179,17 @@ class PrepareTest {
 
         assertThat(model.predict(Rows.joined(Collections.nCopies(11, rows))).count())
                 .isEqualTo(220);
+    }
+
+    @Test
+    void aCategoryThatTrainingHasNotSeenIsReportedOnce() {
+        Rows known = new Rows(1, 0, new double[0], List.of(List.of("Kiel")));
+        Rows unseen = new Rows(1, 0, new double[0], List.of(List.of("kiel")));
+        Transform step = session.compute(
+                Prepare.oneHot("port").fit(dataset(Layout.of(List.of(), List.of("port")), Examples.unlabelled(known))));
+
+        assertThat(Warnings.during(() -> step.apply(known))).isEmpty();
+        assertThat(Warnings.during(() -> List.of(unseen, unseen).forEach(step::apply)))
+                .containsOnlyOnce("\"port\" has values");
     }
 }

@@ -8,6 +8,8 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,6 +19,11 @@ import java.util.stream.Stream;
  * @param categories of each feature, sorted
  */
 public record Indicators(Layout input, List<Feature> features, List<List<String>> categories) implements Transform {
+
+    /** A service may predict one row at a time, so each feature is reported only once. */
+    private static final Set<List<?>> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private static final int MOST_REPORTED = 10_000;
 
     public Indicators {
         features = List.copyOf(features);
@@ -49,6 +56,9 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     public Rows applySparse(Rows rows) {
         int added = categories.stream().mapToInt(List::size).sum();
         int[][] codes = indicesIn(rows);
+        IntStream.range(0, codes.length)
+                .filter(i -> IntStream.of(codes[i]).anyMatch(code -> code < 0))
+                .forEach(this::warnOfUnseen);
         return new Replacement(input, features).widened(rows, added, (row, first, out) -> {
             for (int i = 0, offset = first;
                     i < codes.length;
@@ -58,6 +68,18 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
                 }
             }
         });
+    }
+
+    private void warnOfUnseen(int feature) {
+        String name = features.get(feature).name();
+        if (REPORTED.size() > MOST_REPORTED) {
+            REPORTED.clear();
+        }
+        if (REPORTED.add(List.of(name, categories.get(feature).hashCode()))) {
+            Categories.warn("\"" + name
+                    + "\" has values that were not among its categories in training, so all their indicators are 0;"
+                    + " if they should be known, correct their spelling and case");
+        }
     }
 
     @Override
