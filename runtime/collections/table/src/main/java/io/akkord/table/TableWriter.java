@@ -13,6 +13,7 @@ import io.akkord.table.internal.database.DatabaseWriter;
 import io.akkord.table.internal.job.FolderDestination;
 import io.akkord.table.internal.job.Job;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
+import io.akkord.table.internal.lakewrite.Subqueries;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.KeptPartitions;
 import io.akkord.table.query.Outputs;
@@ -129,6 +130,9 @@ public final class TableWriter {
     }
 
     static Condition condition(Runner runner, String sql, @Nullable Object[] arguments) {
+        if (arguments.length == 1 && arguments[0] instanceof Subqueries subqueries) {
+            return subqueries.pending(sql, values -> condition(runner, sql, values));
+        }
         Relation.Select bound =
                 runner.context().withMacros(Exprs.expr(sql, arguments).sql().over(Map.of(), ColumnUse.ANY));
         return new Condition(bound.sql(), bound.bindings());

@@ -8,6 +8,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.bag.Bags;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.format.CsvOptions;
@@ -280,5 +281,23 @@ class NamedJobsTest extends WithTables {
         assertThat(session.compute(
                         Task.call(NamedJobsTest::nightly, at("in.csv")).impure()))
                 .isEqualTo("later 1 1");
+    }
+
+    @Test
+    void aJobOverABagNoticesThatTheFilesOfTheBagHaveChanged() {
+        put("in/a.jsonl", "{\"amount\": 1}\n");
+        Supplier<Table> job = () -> jobs.of(Bags.in(session).json(at("in"), Amount.class), Amount.class)
+                .named("job");
+        load(job.get());
+        load(job.get());
+        assertThat(job.get().named("count").count()).isOne();
+        assertThat(warnings).isEmpty();
+
+        put("in/a.jsonl", "{\"amount\": 2}\n{\"amount\": 3}\n");
+
+        assertThatThrownBy(() -> load(job.get())).hasMessageContaining("use a new name");
+        assertThatThrownBy(() -> job.get().named("count").count()).hasMessageContaining("use a new name");
+        load(job.get().rerunIfChanged());
+        assertThat(output()).containsExactly("2", "3");
     }
 }

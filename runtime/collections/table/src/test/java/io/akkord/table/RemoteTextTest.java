@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.Session;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.table.format.CsvOptions;
+import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -51,6 +52,25 @@ class RemoteTextTest extends WithTables {
             assertThat(bucket.requests())
                     .filteredOn(request -> request.key().endsWith(".csv"))
                     .hasSize(3);
+        }
+    }
+
+    @Test
+    void theInformationSchemaFailsIfTheFilesOfAViewCannotBeReachedButNotIfTheyAreGone() throws IOException {
+        try (MockS3 bucket = new MockS3();
+                SqlSession sql = new SqlSession(whole)) {
+            sql.checkDefinitions(false);
+            sql.execute("create view sales as from '" + MockS3.BUCKET + "/sales.csv'", List.of());
+            assertThat(sql.query("from information_schema.columns", List.of()).count())
+                    .isZero();
+
+            bucket.put("sales.csv", "k,n\nx,1\n".getBytes(StandardCharsets.UTF_8));
+            bucket.refuse(request -> true, 403, "AccessDenied");
+
+            assertRefused(
+                    () -> sql.query("from information_schema.columns", List.of())
+                            .count(),
+                    "columns of the view sales");
         }
     }
 }

@@ -11,6 +11,7 @@ import io.akkord.table.internal.job.Job;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.internal.lakewrite.FixedClock;
+import io.akkord.table.internal.lakewrite.Subqueries;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
@@ -54,12 +55,14 @@ public final class DeltaWriter implements DeltaWrites {
         }
         return change(job, url, true, (runner, write) -> {
             Condition condition = options.mode() == Mode.REPLACE_WHERE
-                    ? new FixedClock(write.time()).applyTo(options.condition())
+                    ? new FixedClock(write.time()).applyTo(Subqueries.run(options.condition()))
                     : options.condition();
             DeltaWrite.Base base = base(
                     runner,
                     write,
-                    tablesIn(rows, Collections.newSetFromMap(new IdentityHashMap<>()))
+                    Stream.concat(
+                                    tablesIn(rows, Collections.newSetFromMap(new IdentityHashMap<>())),
+                                    Subqueries.tablesOf(options.condition()))
                             .distinct()
                             .sorted()
                             .toList());
@@ -74,7 +77,7 @@ public final class DeltaWriter implements DeltaWrites {
             Query query = runner.planReading(bound, true);
             TableDefinition table = schema.definitionFor(query.columns());
             RowRemoval removal = new RowRemoval(runner, write, table);
-            DataFileSink sink = new DataFileSink(write, table, checks(options, query.columns(), table));
+            DataFileSink sink = new DataFileSink(write, table, checks(options, condition, query.columns(), table));
             sink.requireFitting(query.columns());
             if (base.table().isPresent()) {
                 requireRealTexts(query.columns(), table, removal, write);
@@ -117,11 +120,12 @@ public final class DeltaWriter implements DeltaWrites {
         }
     }
 
-    private static List<DataFileSink.Check> checks(WriteOptions options, List<Column> columns, TableDefinition table) {
+    private static List<DataFileSink.Check> checks(
+            WriteOptions options, Condition condition, List<Column> columns, TableDefinition table) {
         List<DataFileSink.Check> checks = new ArrayList<>();
         if (options.mode() == Mode.REPLACE_WHERE) {
             checks.add(new DataFileSink.Check(
-                    options.condition().sql(),
+                    condition.sql(),
                     "A new row does not meet the condition of the rows that are replaced; filter the new rows by it"));
         }
         for (String key : options.keys()) {
@@ -175,11 +179,12 @@ public final class DeltaWriter implements DeltaWrites {
     @Override
     public DeltaCommit delete(Runner job, String url, Condition condition) {
         return change(job, url, false, (runner, write) -> {
-            DeltaWrite.Base base = base(runner, write, List.of());
+            DeltaWrite.Base base =
+                    base(runner, write, Subqueries.tablesOf(condition).toList());
             TableDefinition table = rewritable(write, base);
             new WriterFeatures(write.location(), table).requireRemoval(true);
-            Removal removal =
-                    new RowRemoval(runner, write, table).where(new FixedClock(write.time()).applyTo(condition));
+            Removal removal = new RowRemoval(runner, write, table)
+                    .where(new FixedClock(write.time()).applyTo(Subqueries.run(condition)));
             return commit(
                     runner,
                     new Change(

@@ -10,6 +10,8 @@ import io.akkord.table.DeltaTable;
 import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.format.TableVersion;
+import io.akkord.table.internal.statement.SqlSession;
+import io.akkord.table.internal.statement.StatementResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another writer commits while a query computes its new rows. */
 public class DeltaConcurrencyTest extends WithDeltaTable {
@@ -233,5 +237,24 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
 
         assertThat(new DeltaLog(Storage.unguarded(), url()).earliest()).isEqualTo(2);
         assertThat(rows(url())).containsExactly("[1]", "[2]", "[3]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete from 'URL' where %s", "insert into 'URL' replace where %s from 'URL' where false"})
+    void aSubqueryThatReadsTheTableRunsAgainAfterAnotherCommit(String statement) {
+        create();
+        RUNS.set(0);
+        overtakenRuns = 1;
+        other = second -> fast(second, 9, 2).append().delta(url());
+        String allButNewest = "id < (select max({0}(id)) from 'URL')";
+
+        try (SqlSession sql = new SqlSession(tables)) {
+            StatementResult result = sql.execute(
+                    statement.formatted(allButNewest).replace("URL", url()),
+                    List.of(tables.function(Long.class, Long.class, DeltaConcurrencyTest::overtaken)));
+            assertThat(((StatementResult.ToCommit) result).change().get()).contains("removed 2 rows");
+        }
+
+        assertThat(rows(url())).containsExactly("[9, 2, fast]");
     }
 }

@@ -10,6 +10,7 @@ import io.akkord.storage.testkit.MockS3;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
+import io.akkord.table.Tables;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.statement.SqlSession;
@@ -410,6 +411,9 @@ class DeltaWritesTest extends WithDeltaTable {
 
         assertThat(table.delete("paid < now() - INTERVAL 1 DAY").rowsRemoved()).isEqualTo(1);
         assertThatThrownBy(() -> table.delete("random() < 0.5")).hasMessageContaining("cannot call random()");
+        Tables hiding = tables.withMacro("coin() AS random() < 0.5").withMacro("unlucky() AS coin()");
+        assertThatThrownBy(() -> DeltaTable.forPath(hiding, url()).delete("unlucky()"))
+                .hasMessageContaining("cannot call random()");
         assertThatThrownBy(() -> table.delete("n IN (SELECT n FROM target)")).hasMessageContaining("target");
         assertThat(rows(url(), "SELECT n, paid BETWEEN now() - INTERVAL 1 HOUR AND now() FROM {0}"))
                 .containsExactly("[2, true]");

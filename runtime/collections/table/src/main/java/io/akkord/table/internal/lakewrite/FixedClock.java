@@ -2,6 +2,7 @@ package io.akkord.table.internal.lakewrite;
 
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.function.MacroBinding;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.write.WriteOptions.Condition;
@@ -15,11 +16,19 @@ public record FixedClock(long millis) implements Binding {
 
     /** Returns a condition that means the same whenever it is evaluated. */
     public Condition applyTo(Condition condition) {
-        SqlTokens tokens = new SqlTokens(condition.sql());
+        // The bindings have the macros that the condition calls, also through other macros.
+        List<SqlTokens> texts = Stream.concat(
+                        Stream.of(condition.sql()),
+                        condition.bindings().stream()
+                                .flatMap(binding -> binding instanceof MacroBinding macro
+                                        ? Stream.of(macro.definition())
+                                        : Stream.empty()))
+                .map(SqlTokens::new)
+                .toList();
         for (String function : RANDOM) {
-            if (tokens.mayCall(function)) {
+            if (texts.stream().anyMatch(text -> text.mayCall(function))) {
                 throw new TableException("A condition that selects the rows to remove cannot call " + function
-                        + "(); use a hash of their key instead");
+                        + "(), not even in a macro; use a hash of their key instead");
             }
         }
         return new Condition(

@@ -7,7 +7,9 @@ import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.format.DeltaCommit;
+import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
+import io.akkord.table.internal.lakewrite.Subqueries;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.value.Names;
@@ -17,7 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and runs one statement that changes a Delta Lake table. The syntax is Spark's, with the table's URL in single quotes. */
@@ -215,16 +219,25 @@ final class DeltaStatement {
 
     /** A condition takes only the values that it uses, so they are numbered anew. */
     private <T> T withValues(String condition, BiFunction<String, @Nullable Object[], T> use) {
-        List<@Nullable Object> all = new ArrayList<>(values);
-        String closed = withoutSubqueries(new SqlTokens(condition), all);
+        List<Table> subqueries = new ArrayList<>();
+        String closed = withoutSubqueries(new SqlTokens(condition), subqueries);
         List<Integer> used = SqlScript.placeholders(closed);
+        Supplier<@Nullable Object[]> arguments = () -> {
+            List<@Nullable Object> all = new ArrayList<>(values);
+            subqueries.forEach(rows -> all.add(valuesOf(rows)));
+            return used.stream().map(all::get).toArray();
+        };
+        List<String> read = subqueries.stream()
+                .flatMap(rows -> rows.tasks().query().scanned().stream())
+                .flatMap(source -> source instanceof LakeSource lake ? Stream.of(lake.location()) : Stream.empty())
+                .toList();
         return use.apply(
                 SqlScript.replace(closed, number -> "{" + used.indexOf(number) + "}"),
-                used.stream().map(all::get).toArray());
+                read.isEmpty() ? arguments.get() : new Object[] {new Subqueries(read, arguments)});
     }
 
-    /** Several queries of a write evaluate its condition, so each subquery runs once and is replaced by a list of its values. */
-    private String withoutSubqueries(SqlTokens condition, List<@Nullable Object> arguments) {
+    /** Several queries of a write evaluate its condition, so each subquery is replaced by a list of its values. */
+    private String withoutSubqueries(SqlTokens condition, List<Table> subqueries) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         int next = 0;
@@ -233,9 +246,9 @@ final class DeltaStatement {
                 int end = condition.after(next);
                 text.append(condition.text(copied, next))
                         .append("\n(SELECT unnest({")
-                        .append(arguments.size())
+                        .append(values.size() + subqueries.size())
                         .append("})) ");
-                arguments.add(valuesOf(condition.text(next + 1, end - 1)));
+                subqueries.add(query.apply(condition.text(next + 1, end - 1)));
                 copied = end;
                 next = end;
             } else {
@@ -245,8 +258,7 @@ final class DeltaStatement {
         return text + condition.text(copied, condition.size());
     }
 
-    private List<@Nullable Object> valuesOf(String subquery) {
-        Table rows = query.apply(subquery);
+    private static List<@Nullable Object> valuesOf(Table rows) {
         if (rows.columns().size() != 1) {
             throw new TableException(
                     "a subquery in the condition of a change must have one column, but has " + rows.columns());
