@@ -4,6 +4,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.bag.flow.Narrow;
 import io.akkord.bag.value.Pair;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.ArrivalOrder;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.operator.LatestJoin;
@@ -309,6 +310,11 @@ public final class KeyedStream<K, T> {
                     "an aggregation cannot follow a window with early results or an allowed lateness,"
                             + " because it would count the same records several times; aggregate the original records instead,"
                             + " or pass the results through a process function that emits only what has changed");
+        }
+        if (inputs.stream().anyMatch(input -> input.branch().followsRepeatedResults())) {
+            StreamLog.warn(
+                    "An aggregation follows a function that gets the early results or updates of a window. It counts the"
+                            + " same records several times, unless that function emits only what has changed since the window's last result.");
         }
         DeclaredTypes declared = DeclaredTypes.NONE.plus(
                 0, Signature.of(key).result(), Signature.of(value).result());

@@ -214,7 +214,8 @@ public final class RecordStream<T> {
      * @param options the complete options for this deployment, derived from {@link StreamOptions#DEFAULT}
      * @return a handle for monitoring and controlling the stream
      * @throws io.akkord.stream.value.StreamException if the stored offsets or state are incompatible with this program,
-     *     or if the stream has finished and has unread input; the existing stream is left unchanged
+     *     if the stream has finished and has unread input, or if a file or Delta Lake sink would get the updates of a
+     *     window without their timing; the existing stream is left unchanged
      * @throws IllegalArgumentException if the name is invalid
      */
     public StreamHandle start(String name, Sink<? super T> sink, StreamOptions options) {

@@ -121,4 +121,25 @@ class RedeployTest extends StreamFixture {
                         () -> changed.start("s", sink, NIGHTLY.skippingPoison()).await())
                 .hasMessageContaining("expects another type");
     }
+
+    @Test
+    void similarOperatorsThatOnlyTheirOrderTellsApartAreReportedUntilTheyHaveNames() {
+        var users = clicks(feed).keyBy(Click::user);
+        var sums = users.reduce(DAY, Click::cents, Long::sum);
+        var counts = users.reduce(DAY, Click::cents, Long::max);
+        var named = users.withStateName("most")
+                .reduce(DAY, Click::cents, Long::max)
+                .union(users.withStateName("sum").reduce(DAY, Click::cents, Long::sum));
+
+        assertThat(Warnings.during(
+                        () -> sums.union(counts).start("s", sink, NIGHTLY).await()))
+                .isEmpty();
+        assertThat(Warnings.during(
+                        () -> counts.union(sums).start("s", sink, NIGHTLY).await()))
+                .containsOnlyOnce("only by their order")
+                .contains("withStateName");
+        named.start("s", sink, NIGHTLY).await();
+        assertThat(Warnings.during(() -> named.start("s", sink, NIGHTLY).await()))
+                .isEmpty();
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.file.Folder;
+import io.akkord.stream.file.JsonFiles;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,5 +148,14 @@ public class RewindTest extends StreamFixture {
         assertThat(stream.status())
                 .extracting(StreamStatus::state, StreamStatus::read)
                 .containsExactly(StreamStatus.State.RUNNING, (long) CLICKS);
+    }
+
+    @Test
+    void aRewindIntoASinkThatOnlyAppendsWarnsOfRepeatedRows() {
+        StreamHandle stream = windowSums(clicks(Feed.of(Click.at("a", 0, 1), Click.at("a", 5_000, 2))), 1_000)
+                .start("appending", JsonFiles.in(directory.resolve("out").toString()), TO_THE_END);
+        stream.await();
+
+        assertThat(Warnings.during(() -> stream.rewind(Instant.EPOCH))).containsOnlyOnce("only appends");
     }
 }

@@ -382,4 +382,16 @@ public class SinkOutagesTest extends StreamFixture {
         assertThat(List.of(status.written(), status.poison()))
                 .containsExactly((long) sent - letters.size(), (long) letters.size());
     }
+
+    @Test
+    void deletingAStreamWarnsOfTheRecordsThatASinkHasNotAccepted() {
+        StreamHandle stream = clicks(feed).start("deleted", approved);
+        sendEachSecond(1);
+        approved.content().isAway = true;
+        sendEachSecond(2);
+        pass(60);
+
+        assertThat(Warnings.during(stream::delete))
+                .contains("is deleted with 2 records that the main sink has not accepted");
+    }
 }

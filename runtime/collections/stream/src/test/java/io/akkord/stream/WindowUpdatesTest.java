@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
+import io.akkord.stream.connect.BatchingSink;
+import io.akkord.stream.file.JsonFiles;
 import io.akkord.stream.value.SetAside;
 import io.akkord.stream.value.Window;
 import io.akkord.stream.value.WindowResult;
@@ -219,5 +221,43 @@ public class WindowUpdatesTest extends StreamFixture {
         cluster.offerOnly(feature -> false);
         assertThatThrownBy(() -> sums(KEPT).start("older", sink))
                 .hasMessageContainingAll("allowed lateness", "upgrade");
+    }
+
+    @Test
+    void updatesWithoutATimingAreRefusedForASinkThatOnlyAppends() {
+        JsonFiles files = JsonFiles.in(directory.resolve("out").toString());
+        var sums = clicks(feed).keyBy(Click::user).reduce(KEPT, Click::cents, Long::sum);
+        var joined = sums.keyBy(Window::key).joinLatest(clicks(feed).keyBy(Click::user), Duration.ofDays(1));
+
+        assertThatThrownBy(() -> sums.start("s", files))
+                .hasMessageContaining("only appends")
+                .hasMessageContaining("reduceWithTiming");
+        assertThatThrownBy(() -> sums.start("s", new BatchingSink.Limited<>(files, 1)))
+                .hasMessageContaining("only appends");
+        assertThatThrownBy(() -> clicks(feed).start("s", Kept.fresh(), TO_THE_END.withSink("pairs", joined, files)))
+                .hasMessageContaining("the sink pairs only appends");
+    }
+
+    @Test
+    void updatesWithATimingOrBehindAFunctionWarnWhereTheyCouldBeCountedTwice() {
+        feed.add(0, at(1, 1));
+        JsonFiles files = JsonFiles.in(directory.resolve("out").toString());
+        RecordStream<Long> passed = clicks(feed)
+                .keyBy(Click::user)
+                .reduce(KEPT, Click::cents, Long::sum)
+                .keyBy(Window::key)
+                .process((window, context) -> context.emit(window.value()));
+
+        assertThat(Warnings.during(
+                        () -> results(KEPT).start("timed", files, TO_THE_END).await()))
+                .contains("only appends");
+        assertThat(Warnings.during(
+                        () -> passed.start("passed", files, TO_THE_END).await()))
+                .contains("only appends");
+        assertThat(Warnings.during(
+                        () -> results(MINUTES).start("once", files, TO_THE_END).await()))
+                .isEmpty();
+        assertThat(Warnings.during(() -> passed.keyBy(sum -> "all").<Long>reduce(MINUTES, sum -> sum, Long::sum)))
+                .contains("counts the same records several times");
     }
 }

@@ -7,6 +7,7 @@ import io.akkord.stream.connect.Source;
 import io.akkord.stream.file.LineBounds.LastLine;
 import io.akkord.stream.file.Memo.Kind;
 import io.akkord.stream.file.Tracking.Known;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
@@ -137,6 +138,9 @@ final class FolderSurvey {
         } else if (old.describes(file) && !owner.isUnreadCopy() && isTimed == (old.dueMillis() != Memo.UNTIMED)) {
             splits.put(file, new Split(owner.split(), file, old, from));
         } else {
+            if (owner.isUnreadCopy()) {
+                warnOfCopy(file, old.original());
+            }
             long start = old.content().start();
             Fingerprint content = start > 0 ? Fingerprint.of(file, start) : file.fingerprint();
             Kind kind =
@@ -147,6 +151,14 @@ final class FolderSurvey {
                     examine(file, content, file.name().equals(old.name()) ? kind : Kind.CLOSED),
                     from));
         }
+    }
+
+    private void warnOfCopy(LogFile file, String originalSplit) {
+        known.stream()
+                .filter(each -> each.split().equals(originalSplit))
+                .findFirst()
+                .ifPresent(original -> StreamLog.warnOfSecondReading(
+                        file.url(), original.memo().name()));
     }
 
     /** Decides how long a last line without a line end is waited for. */
@@ -188,6 +200,10 @@ final class FolderSurvey {
     private void admit(Map<LogFile, String> fresh) throws IOException {
         requireReadable(fresh.keySet());
         Originals originals = new Originals(fresh.isEmpty() ? List.of() : splits.values(), fresh.keySet());
+        Map<LogFile.Stamp, String> objects = new HashMap<>();
+        if (!fresh.isEmpty() && FolderListing.isBucket(folder.path())) {
+            known.forEach(each -> objects.put(each.memo().stamp(), each.memo().name()));
+        }
         List<Map.Entry<LogFile, String>> entries = new ArrayList<>(fresh.entrySet());
         entries.sort(Comparator.comparing(entry -> entry.getKey().name().length()));
         for (Map.Entry<LogFile, String> entry : entries) {
@@ -212,6 +228,12 @@ final class FolderSurvey {
                                             + original.file().name() + ", and is not read twice");
                 }
             } else if (!isCopy) {
+                String equal = original == null
+                        ? objects.get(file.stamp())
+                        : original.file().name();
+                if (equal != null) {
+                    StreamLog.warnOfSecondReading(file.url(), equal);
+                }
                 Split split = new Split(entry.getValue(), file, examine(file, file.fingerprint(), Kind.NEW), 0);
                 add(split);
                 originals.add(split);

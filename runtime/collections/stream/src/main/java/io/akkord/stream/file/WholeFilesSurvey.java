@@ -18,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look at the folder of {@link WholeFiles}, which lists it and opens no file. For one thread.
+ * One look at the folder of {@link WholeFiles}, which opens files only to recognize copies. For one thread.
  *
  * <p>A version of a file is unsettled until it has been seen unchanged for long enough, then waits for room in a batch,
  * and is then delivered. Only a settled version can be lost. If it vanishes, the stream itself reports that.
@@ -46,6 +46,7 @@ final class WholeFilesSurvey {
     private final long now;
     private final boolean waits;
     private final List<String> outputFolders;
+    private final DeliveredFiles delivered = new DeliveredFiles();
 
     WholeFilesSurvey(WholeFiles source, Source.Survey survey) {
         this.source = source;
@@ -66,6 +67,7 @@ final class WholeFilesSurvey {
             if (candidate.version().isSettled()
                     && candidate.last().to() == candidate.last().end()) {
                 ranges.add(next(candidate.last(), 0, 0, candidate.last().memo()));
+                delivered.addPresent(file);
             } else {
                 candidates.add(candidate);
             }
@@ -73,6 +75,9 @@ final class WholeFilesSurvey {
         candidates.sort(Comparator.comparing((Candidate each) -> each.file().modified())
                 .thenComparing(each -> each.file().name()));
         requireNoOutput(candidates);
+        unlisted.values().stream()
+                .filter(last -> last.to() == last.end() && FileVersion.of(last).isSettled())
+                .forEach(delivered::addRemoved);
         ranges.addAll(cut(candidates));
         unlisted.values().stream()
                 .filter(last -> last.to() < last.end() && !FileVersion.of(last).isSettled())
@@ -142,12 +147,27 @@ final class WholeFilesSurvey {
                 long taken = isOldest || bytes <= folder.batchBytes() ? waiting : 0;
                 String memo = FileVersion.of(each.file(), FileVersion.SETTLED).text();
                 ranges.add(next(each.last(), taken, waiting, memo));
+                if (taken > 0) {
+                    warnIfRepeated(each);
+                }
             } else {
                 boolean lags = lag > 0 || each.version().seenMillis() <= lagsUpTo;
                 ranges.add(next(each.last(), 0, lags ? 1 : 0, each.version().text()));
             }
         }
         return ranges;
+    }
+
+    private void warnIfRepeated(Candidate next) {
+        String url = next.file().url();
+        if (next.last().to() > 0) {
+            StreamLog.warn(
+                    url
+                            + " was delivered before, and is delivered again because its size or time has changed. If it was"
+                            + " still being copied, the first record was incomplete; let writers rename finished files, or raise withSettleTime.");
+        } else {
+            delivered.originalOf(next.file()).ifPresent(original -> StreamLog.warnOfSecondReading(url, original));
+        }
     }
 
     private static Range next(Range last, long taken, long waiting, String memo) {

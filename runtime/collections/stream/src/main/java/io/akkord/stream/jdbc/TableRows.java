@@ -39,6 +39,7 @@ final class TableRows {
     private static final int NOT_SUPPORTED_IN_BULK = 1295;
 
     private final Connection connection;
+    private final String sinkName;
     private final Class<?> type;
     private final Map<String, Field> fields = new HashMap<>();
     private final UpsertSql sql;
@@ -46,6 +47,7 @@ final class TableRows {
 
     TableRows(Connection connection, Upsert sink, Class<?> type) throws SQLException {
         this.connection = connection;
+        this.sinkName = sink.name();
         this.type = type;
         List<TargetColumn> columns = sink.columns(connection);
         Set<TargetColumn> keyColumns = keyColumns(sink, columns);
@@ -111,6 +113,9 @@ final class TableRows {
             Statements.update(connection, "SET @akkord_zone = @@time_zone, time_zone = '+00:00'");
         }
         write(latest);
+        fields.values()
+                .forEach(field ->
+                        Rounding.check(sinkName, field.column(), latest.stream().<@Nullable Object>map(field::of)));
         // After a failure, the connection is not used again.
         if (needsUtc) {
             Statements.update(connection, "SET time_zone = @akkord_zone");

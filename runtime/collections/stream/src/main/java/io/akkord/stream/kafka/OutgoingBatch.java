@@ -3,6 +3,7 @@ package io.akkord.stream.kafka;
 import io.akkord.api.Operation1;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.sink.RecordEncoding;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -165,6 +166,12 @@ final class OutgoingBatch<T> {
         long high = isEarly ? Long.MAX_VALUE : Math.min(millis - 1, isKnown ? Long.parseLong(range.group(2)) : millis);
         earliest = isEarly ? Math.max(earliest, low + DRIFT_MILLIS) : earliest;
         latest = Math.min(latest, high);
+        if (get(refused).timestamp().isEmpty()) {
+            StreamLog.warn("A topic has refused the timestamp " + Instant.ofEpochMilli(millis)
+                    + ", so such records get the time of writing instead of"
+                    + " their event time. To keep it, raise the topic's message.timestamp."
+                    + (isEarly ? "before" : "after") + ".max.ms.");
+        }
         Map<Integer, Exception> causes = new TreeMap<>();
         for (int index = from; index < size(); index++) {
             Instant own = get(index).timestamp().orElse(null);

@@ -38,6 +38,7 @@ final class Connection implements AutoCloseable {
     private final CompletableFuture<Mqtt5ConnAck> answer;
     private volatile boolean isSessionRecorded;
     private volatile boolean hasWarned;
+    private volatile boolean isTakenOver;
 
     Connection(MqttTopics source, ClientSettings settings) throws IOException {
         this.source = source;
@@ -72,6 +73,7 @@ final class Connection implements AutoCloseable {
                 .applicationScheduler(Schedulers.from(Runnable::run))
                 .applyExecutorConfig()
                 .addDisconnectedListener(context -> {
+                    isTakenOver = Troubles.isTakeover(context.getCause());
                     fail(Troubles.of(topics, context.getCause()));
                     ended.complete(true);
                 })
@@ -146,6 +148,11 @@ final class Connection implements AutoCloseable {
     @Nullable
     Exception failure() {
         return failure.get();
+    }
+
+    /** Whether the broker has ended it because another client has connected with the same id. */
+    boolean isTakenOver() {
+        return isTakenOver;
     }
 
     Arrivals arrivals() {

@@ -17,7 +17,11 @@ final class Reception implements AutoCloseable {
 
     record Purpose(String log) {}
 
+    /** A single takeover proves nothing, because another worker may be killed between its connection and its announcement. */
+    private static final int MOST_TAKEOVERS = 3;
+
     private @Nullable Recorder recorder;
+    private int takeovers;
 
     /** Makes sure that some worker receives the messages, and returns how far it has come. */
     static LogSurvey.Tail poll(MqttTopics source, LogSurvey stored) throws IOException {
@@ -40,6 +44,9 @@ final class Reception implements AutoCloseable {
         Recorder own = recorder;
         if (own == null || !own.serves(source)) {
             close();
+            if (own != null) {
+                countTakeover(source, own);
+            }
             // Only the connected worker can tell that the broker has nothing more.
             Optional<Owner> other = Owner.read(stored.log()).filter(owner -> !isFinal && owner.serves(source));
             if (other.isPresent()) {
@@ -49,6 +56,16 @@ final class Reception implements AutoCloseable {
             recorder = own;
         }
         return own.poll(isFinal);
+    }
+
+    private void countTakeover(MqttTopics source, Recorder ended) throws IOException {
+        takeovers = ended.isTakenOverByStranger() ? takeovers + 1 : 0;
+        if (takeovers >= MOST_TAKEOVERS) {
+            takeovers = 0;
+            throw new StreamException(
+                    "another client keeps taking over the session of " + source.label()
+                            + ", so each of them has got only some of the messages; give each stream its own client id, and start it again");
+        }
     }
 
     @Override

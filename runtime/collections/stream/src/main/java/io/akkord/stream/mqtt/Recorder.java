@@ -69,6 +69,12 @@ final class Recorder implements AutoCloseable {
         return source.equals(wanted) && (!arrivals.isClosed() || connection.failure() instanceof StreamException);
     }
 
+    /** Whether a client has taken the session without announcing itself in the log, as a worker of this stream would. */
+    boolean isTakenOverByStranger() throws IOException {
+        return connection.isTakenOver()
+                && Owner.read(log).filter(owner -> owner.token().equals(token)).isPresent();
+    }
+
     /** Makes what has arrived durable, unless that takes long, and keeps the connection open. */
     LogSurvey.Tail poll(boolean isFinal) throws InterruptedException {
         boolean isComplete = arrivals.flush(PATIENCE);

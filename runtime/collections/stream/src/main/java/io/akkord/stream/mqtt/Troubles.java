@@ -52,6 +52,10 @@ final class Troubles {
         return new IOException("The connection of " + source.label() + " has failed: " + text);
     }
 
+    static boolean isTakeover(Throwable cause) {
+        return codes(cause).anyMatch("SESSION_TAKEN_OVER"::equals);
+    }
+
     static StreamException refusal(MqttTopics source, String problem) {
         return new StreamException(source.label() + " " + problem
                 + "; correct that in the program, in the broker or in the file passed to withSettings,"

@@ -17,6 +17,13 @@ public record Branch(Head head, List<Step> steps) {
                         .repeatsResults()));
     }
 
+    /** Whether its records stem from such results, even through a function that may have dealt with them. */
+    public boolean followsRepeatedResults() {
+        return head instanceof Head.Operate keyed
+                && (keyed.operator().repeatsResults(false)
+                        || keyed.inputs().stream().map(Head.Input::branch).anyMatch(Branch::followsRepeatedResults));
+    }
+
     /** The names of those that its steps look into. */
     public List<String> tables() {
         return steps.stream()

@@ -10,6 +10,7 @@ import io.akkord.stream.internal.compat.LegacyStream;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Pipeline;
+import io.akkord.stream.internal.job.RepeatedRows;
 import io.akkord.stream.internal.job.Stage;
 import io.akkord.stream.internal.outbox.Batching;
 import io.akkord.stream.internal.source.BatchPlan;
@@ -42,6 +43,7 @@ public final class Takeover {
     }
 
     public static Takeover by(Series series, Pipeline pipeline) {
+        RepeatedRows.check(series.stream(), pipeline);
         return new Takeover(series, pipeline::compile, Optional.of(pipeline));
     }
 
@@ -120,7 +122,11 @@ public final class Takeover {
             return false;
         }
         long number = series.next(rounds);
-        return series.claim(number, new RoundGraph(series, number, job).first(origin, Cadence.FIRST));
+        boolean hasIt = series.claim(number, new RoundGraph(series, number, job).first(origin, Cadence.FIRST));
+        if (hasIt && pipeline.isPresent()) {
+            from.checkpoint().layout().warnOfMatchesByOrder(series.stream(), job);
+        }
+        return hasIt;
     }
 
     private Recovery adapt(Recovery from, Job job) {
@@ -168,6 +174,12 @@ public final class Takeover {
 
     /** Drops the state, and gives all results from a time on again. It returns the round that records this. */
     public GraphId rewind(Instant time) {
+        GraphId round = recordRewind(time);
+        RepeatedRows.warnOfRewind(series.stream(), time, compiler.apply(true));
+        return round;
+    }
+
+    private GraphId recordRewind(Instant time) {
         try {
             LegacyStream legacy = new LegacyStream(series, series.rounds());
             if (compiler.apply(true).stages(Stage.Read.class).values().stream()

@@ -188,7 +188,11 @@ record CsvFile(StoredFile file, CsvOptions options) {
         return listing;
     }
 
-    private String version() {
+    static String versionOf(Range range) {
+        return range.memo().substring(0, range.memo().indexOf('\n') + 1);
+    }
+
+    String version() {
         return file.size() + " " + file.version() + "\n";
     }
 

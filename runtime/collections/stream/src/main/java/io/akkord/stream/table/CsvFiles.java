@@ -5,6 +5,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.Location;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.CsvOptions;
@@ -17,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads the rows of arriving CSV files as a stream source, and delivers them as JSON objects for {@code Streams.json}.
@@ -71,12 +74,18 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
     public List<Range> survey(Survey survey) throws IOException {
         Map<String, Range> ranges = new LinkedHashMap<>();
         long left = BATCH_ROWS;
-        for (StoredFile file : files()) {
+        List<StoredFile> files = files();
+        Map<String, String> read = versionsOfOriginals(survey, files);
+        for (StoredFile file : files) {
             Range range = new CsvFile(file, options).look(survey);
             long rows = CsvFile.isResting(range) ? 0 : Math.min(left, range.end() - range.to());
             ranges.put(
                     range.split(), new Range(range.split(), range.to(), range.to() + rows, range.end(), range.memo()));
             left -= rows;
+            String original = read.get(new CsvFile(file, options).version());
+            if (rows > 0 && range.to() == 0 && original != null) {
+                StreamLog.warnOfSecondReading(describe(range), original);
+            }
         }
         // A file that is renamed before it has rested was not yet a delivery, and is no loss.
         survey.last().values().stream()
@@ -84,6 +93,14 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
                 .forEach(range -> ranges.putIfAbsent(range.split(), new Range(range.split(), 0, 0, 0, "")));
         ranges.keySet().forEach(survey::idle);
         return List.copyOf(ranges.values());
+    }
+
+    /** Names the files that were read, by version. Local files of one size and time may differ, so they count only once they are gone. */
+    private Map<String, String> versionsOfOriginals(Survey survey, List<StoredFile> files) {
+        Set<String> present = files.stream().map(StoredFile::url).collect(Collectors.toSet());
+        return survey.last().values().stream()
+                .filter(last -> last.to() > 0 && (Storage.isUrl(pattern) || !present.contains(last.split())))
+                .collect(Collectors.toMap(CsvFile::versionOf, this::describe, (first, second) -> first));
     }
 
     @Override

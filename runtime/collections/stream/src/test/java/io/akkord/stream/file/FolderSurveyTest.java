@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.stream.Warnings;
 import io.akkord.stream.connect.Range;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -256,5 +257,16 @@ class FolderSurveyTest {
 
         assertThatThrownBy(unlistable::plan).isInstanceOf(PatternSyntaxException.class);
         assertThat(unlistable.read(batch)).isEqualTo(names);
+    }
+
+    @Test
+    void aCopyThatIsReadAsSeparateInputIsReported() throws Exception {
+        write("app.log", "one\n");
+        reader.after(1);
+        write("backup.log", "one\n");
+        reader.after(1);
+
+        assertThat(Warnings.during(() -> assertThat(reader.after(60)).containsExactly("one")))
+                .containsOnlyOnce("backup.log seems to be a renamed or copied");
     }
 }

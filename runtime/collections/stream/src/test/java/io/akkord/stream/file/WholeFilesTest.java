@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.stream.Warnings;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -156,5 +157,21 @@ class WholeFilesTest {
         Files.delete(film);
         assertThat(settled()).isEmpty();
         assertThat(reader.losses).isEmpty();
+    }
+
+    @Test
+    void aFileThatIsDeliveredAgainAfterAPauseARenameOrACopyIsReported() throws Exception {
+        Path file = write("a", "one");
+        assertThat(Warnings.during(this::settled)).isEmpty();
+        write("other", "seven");
+        write("similar", "two");
+        assertThat(Warnings.during(this::settled)).isEmpty();
+
+        Files.writeString(file, " more", APPEND);
+        assertThat(Warnings.during(this::settled)).containsOnlyOnce("was delivered before");
+        Path renamed = Files.move(file, directory.resolve("b"));
+        assertThat(Warnings.during(this::settled)).containsOnlyOnce("/b seems to be a renamed or copied");
+        Files.copy(renamed, directory.resolve("c"));
+        assertThat(Warnings.during(this::settled)).containsOnlyOnce("/c seems to be a renamed or copied");
     }
 }

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.akkord.stream.Warnings;
 import io.akkord.stream.connect.BatchId;
+import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,5 +88,24 @@ class BrokersTest {
         assertThatThrownBy(() -> Topic.of("ada:Zebra@127.0.0.1:1", "clicks"))
                 .hasMessageContaining("withSettings")
                 .hasMessageNotContaining("Zebra");
+    }
+
+    @Test
+    void anEventTimeThatATopicRefusesGivesWayWithAWarning() throws IOException {
+        StatefulSink.Context context = new StatefulSink.Context(
+                new BatchId("s", 1),
+                Instant.EPOCH,
+                Optional.empty(),
+                false,
+                "",
+                List.of(Instant.ofEpochMilli(9_000)),
+                OptionalLong.empty());
+        OutgoingBatch<String> batch =
+                new OutgoingBatch<>(context, List.of("a"), text -> TopicRecord.of(new byte[0], new byte[0]));
+        batch.encode(0, record -> {});
+
+        assertThat(Warnings.during(() -> batch.avoidTimestamp(0, new KafkaException("within [0, 5000]"), 0)))
+                .contains("message.timestamp.after.max.ms");
+        assertThat(batch.timestamp(0)).isEmpty();
     }
 }

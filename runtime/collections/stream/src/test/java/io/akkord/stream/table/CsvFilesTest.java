@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.stream.Warnings;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.file.SourceReader;
 import io.akkord.table.format.CsvOptions;
@@ -104,5 +105,20 @@ class CsvFilesTest {
             log.setFilter(null);
         }
         assertThat(warnings).anyMatch(warning -> warning.contains("skips 1 of its rows"));
+    }
+
+    @Test
+    void aRenamedFileThatIsReadAgainIsReported() throws Exception {
+        SourceReader reader = new SourceReader(CsvFiles.in(folder.toString()));
+        Path file = Files.writeString(folder.resolve("a.csv"), "n\n1\n");
+        reader.after(0);
+        assertThat(reader.after(1)).hasSize(1);
+        Files.move(file, folder.resolve("b.csv"));
+
+        assertThat(Warnings.during(() -> {
+                    reader.after(1);
+                    assertThat(reader.after(1)).hasSize(1);
+                }))
+                .containsOnlyOnce("b.csv seems to be a renamed or copied");
     }
 }

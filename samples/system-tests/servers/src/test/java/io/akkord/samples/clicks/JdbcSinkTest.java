@@ -14,9 +14,12 @@ import io.akkord.stream.jdbc.Jdbc;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.JdbcOptions;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -265,5 +268,29 @@ class JdbcSinkTest {
                     .anyMatch(sql -> sql.startsWith("MERGE INTO target WITH (HOLDLOCK)") && sql.endsWith(";"));
         }
         assertThat(POSTGRESQL.query(ROWS)).containsExactly("1=1", "2=3", "3=4");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aColumnThatRoundsOtherValuesIsReportedOnce(TestDatabase in) throws Exception {
+        Instant time = Instant.ofEpochSecond(5);
+        assertRounds(in, "decimal(9, 2)", 0.1, 0.125);
+        assertRounds(in, "decimal(9, 0)", new BigDecimal("2.00"), new BigDecimal("2.5"));
+        assertRounds(in, "timestamp(3)", time.plusMillis(1), time.plusNanos(1_000));
+        assertRounds(in, "time(0)", LocalTime.NOON, LocalTime.NOON.plusNanos(1_000));
+        assertRounds(in, "date", LocalDateTime.of(2020, 1, 1, 0, 0), LocalDateTime.of(2020, 1, 1, 9, 0));
+        assertRounds(in, "float4", 0.1, 0.123456789012);
+        assertRounds(in, "float8", 0.1 + 0.2, (1L << 53) + 1);
+    }
+
+    private void assertRounds(TestDatabase in, String type, Object exact, Object rounded) throws Exception {
+        create(in, "k int PRIMARY KEY, v " + type);
+        assertThat(Warnings.during(() -> write(new Row(1, exact)))).as(type).isEmpty();
+        assertThat(Warnings.during(() -> {
+                    write(new Row(1, rounded));
+                    write(new Row(2, rounded));
+                }))
+                .as(type)
+                .containsOnlyOnce("rounds the values");
     }
 }

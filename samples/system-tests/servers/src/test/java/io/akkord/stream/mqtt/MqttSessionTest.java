@@ -9,6 +9,10 @@ import io.akkord.samples.sensors.Uplink;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -177,5 +181,35 @@ class MqttSessionTest extends MqttFixture {
         publish("later");
 
         assertThat(worker.readUpTo("later")).containsExactly("later");
+    }
+
+    @Test
+    void aSessionThatAnotherClientKeepsTakingOverFailsTheStream() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> endEachConnectionAsTakenOver(server)).start();
+            String address = "127.0.0.1:" + server.getLocalPort();
+            source = MqttTopics.of(address, "reader", directory.resolve("log").toString(), "a/#");
+            Worker worker = new Worker(List.of(directory.toString(), "mqtt:" + address));
+
+            assertThatThrownBy(() -> worker.readUntil(() -> false)).hasMessageContaining("its own client id");
+        }
+    }
+
+    /** Mosquitto sends this reason code only in newer releases than Debian's. */
+    private static void endEachConnectionAsTakenOver(ServerSocket server) {
+        byte[] sessionPresent = {0x20, 3, 1, 0, 0};
+        byte[] sessionTakenOver = {(byte) 0xe0, 2, (byte) 0x8e, 0};
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                InputStream in = client.getInputStream();
+                in.skipNBytes(in.readNBytes(2)[1]);
+                client.getOutputStream().write(sessionPresent);
+                in.readNBytes(1);
+                client.getOutputStream().write(sessionTakenOver);
+                in.readAllBytes();
+            } catch (IOException closed) {
+                // The client has reset the connection, or the test is over.
+            }
+        }
     }
 }

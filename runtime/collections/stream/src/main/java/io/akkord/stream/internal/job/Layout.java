@@ -2,6 +2,7 @@ package io.akkord.stream.internal.job;
 
 import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.FileSink;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.state.DeclaredTypes;
@@ -107,5 +108,17 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
      */
     public Layout matching(Job job) {
         return new StageMatching(this, job).layout();
+    }
+
+    /** Warns if the next program may have reordered operators whose state cannot be told apart. */
+    public void warnOfMatchesByOrder(String stream, Job job) {
+        List<String> similar = new StageMatching(this, job)
+                .matchedByOrder().stream().map(Node::describe).toList();
+        if (!similar.isEmpty()) {
+            StreamLog.warn(
+                    "Stream " + stream + " has matched the operators " + similar + " to their state only by their"
+                            + " order in the program. If that order has changed, they have swapped their state, and you must rewind the"
+                            + " stream. Otherwise keep the order, and name each operator with KeyedStream.withStateName.");
+        }
     }
 }

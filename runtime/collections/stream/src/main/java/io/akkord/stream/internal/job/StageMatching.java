@@ -26,6 +26,7 @@ final class StageMatching {
     private final Job job;
     private final List<Layout.Node> unused;
     private final Map<Integer, Integer> ids = new HashMap<>();
+    private final List<Layout.Node> matchedByOrder = new ArrayList<>();
     private int nextId;
 
     StageMatching(Layout stored, Job job) {
@@ -62,6 +63,12 @@ final class StageMatching {
         return new Layout(nodes, nextId, stored.shares());
     }
 
+    /** Returns the stored operators that only their order in the program tells apart. */
+    List<Layout.Node> matchedByOrder() {
+        var unusedLayout = layout();
+        return matchedByOrder.stream().filter(node -> !node.sources().isEmpty()).toList();
+    }
+
     private void match(Set<Integer> stages, Predicate<Layout.Node> candidates, Function<Layout.Node, Object> features) {
         Map<Object, List<Layout.Node>> former =
                 unused.stream().filter(candidates).collect(Collectors.groupingBy(features));
@@ -75,6 +82,9 @@ final class StageMatching {
                                 .forEach(i ->
                                         ids.put(group.get(i), partners.get(i).id()));
                         unused.removeAll(partners);
+                        if (partners.size() > 1) {
+                            matchedByOrder.addAll(partners);
+                        }
                     }
                 });
     }

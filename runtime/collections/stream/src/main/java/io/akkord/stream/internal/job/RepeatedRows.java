@@ -1,0 +1,62 @@
+package io.akkord.stream.internal.job;
+
+import io.akkord.stream.connect.BatchingSink;
+import io.akkord.stream.connect.Sink;
+import io.akkord.stream.internal.FileSink;
+import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.operator.PanedWindows;
+import io.akkord.stream.plan.Branch;
+import io.akkord.stream.plan.Head;
+import io.akkord.stream.value.StreamException;
+import java.time.Instant;
+
+/** Finds the sinks that only append, and that would get a result which is meant to replace an earlier one. */
+public final class RepeatedRows {
+
+    private RepeatedRows() {}
+
+    /** Refuses updates that nothing tells apart from first results, and warns of those that the program may have dealt with. */
+    public static void check(String stream, Pipeline pipeline) {
+        for (Pipeline.Target target : pipeline.targets()) {
+            if (!onlyAppends(target.output().sink())) {
+                continue;
+            }
+            String sink = Job.Output.describe(target.output().name());
+            if (target.branches().stream().anyMatch(RepeatedRows::repeatsWithoutTiming)) {
+                throw new StreamException(
+                        "stream " + stream + " is not started: " + sink + " only appends, and a window with"
+                                + " early results or an allowed lateness would add a row for each update, so that sums count records several"
+                                + " times. Use a sink that replaces rows by key, such as Jdbc.upsert, or use reduceWithTiming and select the results by their timing");
+            }
+            if (target.branches().stream().anyMatch(Branch::followsRepeatedResults)) {
+                StreamLog.warn("In stream " + stream + ", " + sink
+                        + " only appends, and follows a window with early results or"
+                        + " an allowed lateness. Unless the program drops the updates or turns them into differences, each adds a row,"
+                        + " and readers must use only the last row of a window.");
+            }
+        }
+    }
+
+    public static void warnOfRewind(String stream, Instant time, Job job) {
+        job.outputs().stream()
+                .filter(output -> onlyAppends(output.sink()))
+                .forEach(
+                        output -> StreamLog.warn(
+                                "Stream " + stream + " writes its results from " + time + " on again, and "
+                                        + Job.Output.describe(output.name())
+                                        + " only appends. If it still has the earlier results, remove them, or sums over it count records twice."));
+    }
+
+    private static boolean onlyAppends(Sink<?> sink) {
+        return sink instanceof BatchingSink.Limited<?> limited ? onlyAppends(limited.sink()) : sink instanceof FileSink;
+    }
+
+    private static boolean repeatsWithoutTiming(Branch branch) {
+        if (!branch.repeatsResults() || !(branch.head() instanceof Head.Operate keyed)) {
+            return false;
+        }
+        return keyed.operator() instanceof PanedWindows windows
+                ? !windows.hasTiming()
+                : keyed.inputs().stream().map(Head.Input::branch).anyMatch(RepeatedRows::repeatsWithoutTiming);
+    }
+}
