@@ -48,8 +48,8 @@ public final class ChunkedArrays {
      * the program is killed and makes the same call again, the graph resumes, and a write skips the chunks that are
      * recorded as written.
      *
-     * <p>Repeating a finished call returns its recorded result and writes nothing, even if the input files have other
-     * elements by now or the output was deleted. Another expression or destination under the same name causes a
+     * <p>Repeating a finished call returns its recorded result and writes nothing. Outside of a task, it warns if the
+     * input files have changed or the output was deleted. Another expression or destination under the same name causes a
      * {@link io.akkord.api.GraphRejectedException}, so use a different name for each call.
      *
      * <pre>{@code
@@ -126,7 +126,7 @@ public final class ChunkedArrays {
      * Writes an array in Zarr format, and blocks until it is complete. Each chunk is written uncompressed by a separate
      * task, so the array may be larger than memory.
      *
-     * <p>An existing array in the directory is removed as soon as writing starts, and the new array becomes visible
+     * <p>An existing array in the directory remains until the new array replaces it, which happens
      * after all its chunks are written.
      *
      * @param array the array to write, whose first chunk determines the shape of the stored chunks

@@ -67,8 +67,8 @@ public final class Datasets {
      * Creating the dataset fails if the table files or images have changed since the name was first used. Datasets from
      * Java arrays do not need a name.
      *
-     * <p>An unnamed dataset is stored again on every run of the program. Changes to array files are not detected, so a
-     * named dataset from a chunked array keeps its original rows.
+     * <p>An unnamed dataset is stored again on every run of the program. A named dataset whose array files have changed
+     * keeps its original rows, and warns unless it is created in a task.
      *
      * @param graph the name of the graph that stores the rows; use a separate name for each dataset
      * @see Dataset#delete
