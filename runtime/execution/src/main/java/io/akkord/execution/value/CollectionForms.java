@@ -174,17 +174,17 @@ final class CollectionForms {
                 Tags.OPTIONAL_INT,
                 OptionalInt.class,
                 (out, value) -> Forms.write(out, value.isPresent() ? (Integer) value.getAsInt() : null),
-                in -> in.value() instanceof Integer value ? OptionalInt.of(value) : OptionalInt.empty());
+                in -> in.optional(Integer.class).map(OptionalInt::of).orElse(OptionalInt.empty()));
         table.add(
                 Tags.OPTIONAL_LONG,
                 OptionalLong.class,
                 (out, value) -> Forms.write(out, value.isPresent() ? (Long) value.getAsLong() : null),
-                in -> in.value() instanceof Long value ? OptionalLong.of(value) : OptionalLong.empty());
+                in -> in.optional(Long.class).map(OptionalLong::of).orElse(OptionalLong.empty()));
         table.add(
                 Tags.OPTIONAL_DOUBLE,
                 OptionalDouble.class,
                 (out, value) -> Forms.write(out, value.isPresent() ? (Double) value.getAsDouble() : null),
-                in -> in.value() instanceof Double value ? OptionalDouble.of(value) : OptionalDouble.empty());
+                in -> in.optional(Double.class).map(OptionalDouble::of).orElse(OptionalDouble.empty()));
     }
 
     private static void writeOptional(ValueWriter out, Optional<?> value) {
@@ -282,7 +282,7 @@ final class CollectionForms {
     private static Set<@Nullable Object> readInto(ValueReader in, int count, Set<@Nullable Object> set) {
         int backReferences = in.backReferences();
         for (int i = 0; i < count; i++) {
-            set.add(in.value());
+            in.addTo(set);
         }
         if (in.backReferences() != backReferences) {
             // The hash of an element may depend on an enclosing object whose fields are not set yet.
@@ -301,8 +301,7 @@ final class CollectionForms {
             ValueReader in, int count, Map<@Nullable Object, @Nullable Object> map) {
         int backReferences = in.backReferences();
         for (int i = 0; i < count; i++) {
-            Object key = in.value();
-            map.put(key, in.value());
+            in.putInto(map);
         }
         if (in.backReferences() != backReferences) {
             in.afterFields(() -> {

@@ -28,7 +28,7 @@ final class OrderedForms {
                 out.oneByte(place);
             });
         }
-        table.add(Tags.ORDER, in -> ORDERS.get(in.oneByte()));
+        table.add(Tags.ORDER, OrderedForms::readKnownOrder);
         table.add(Tags.SORTED_SET_BY, in -> {
             TreeSet<@Nullable Object> set = new TreeSet<>(order(in));
             return fill(in, set);
@@ -37,8 +37,7 @@ final class OrderedForms {
             TreeMap<@Nullable Object, @Nullable Object> map = new TreeMap<>(order(in));
             int count = in.count();
             for (int left = count; left > 0; left--) {
-                Object key = in.value();
-                map.put(key, in.value());
+                in.putInto(map);
             }
             in.requireDistinct(count, map.size());
             return map;
@@ -56,6 +55,14 @@ final class OrderedForms {
                     CollectionForms.writeElements(out, value.toArray());
                 },
                 in -> fill(in, new PriorityQueue<>(order(in))));
+    }
+
+    private static Comparator<?> readKnownOrder(ValueReader in) {
+        int place = in.oneByte();
+        if (place < 0 || place >= ORDERS.size()) {
+            throw in.damaged("there is no order with the number " + place);
+        }
+        return ORDERS.get(place);
     }
 
     /** A comparator that is a value itself; one that is a lambda is refused. */
@@ -85,7 +92,7 @@ final class OrderedForms {
     private static Collection<@Nullable Object> fill(ValueReader in, Collection<@Nullable Object> all) {
         int count = in.count();
         for (int left = count; left > 0; left--) {
-            all.add(in.value());
+            in.addTo(all);
         }
         in.requireDistinct(count, all.size());
         return all;

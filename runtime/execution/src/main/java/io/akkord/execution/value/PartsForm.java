@@ -65,7 +65,10 @@ public final class PartsForm {
         table.add(Tags.WIDE_PARTS, in -> read(in, true));
         table.add(Tags.WITH_BLOBS, ValueReader::value);
         table.add(Tags.NO_PART, in -> {
-            throw UndecodableException.permanent(in.text(), null);
+            String why = in.text();
+            throw why.isBlank()
+                    ? in.damaged("a part is missing, and no reason is given")
+                    : UndecodableException.permanent(why, null);
         });
     }
 

@@ -88,7 +88,7 @@ final class ScalarForms {
                 Tags.URI,
                 URI.class,
                 (out, value) -> writeString(out, value.toString()),
-                in -> URI.create(String.valueOf(in.value())));
+                in -> URI.create(in.expect(String.class)));
         table.add(
                 Tags.LOCALE,
                 Locale.class,

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.io.File;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ final class TextForms {
                 Tags.CURRENCY,
                 Currency.class,
                 (out, value) -> out.text(value.getCurrencyCode()),
-                in -> Currency.getInstance(in.text()));
+                TextForms::readCurrency);
         table.add(Tags.FILE, File.class, (out, value) -> writeString(out, value.getPath()), in -> new File(text(in)));
         table.add(Tags.URL, URL.class, (out, value) -> writeString(out, value.toExternalForm()), TextForms::readUrl);
         table.add(
@@ -86,12 +87,19 @@ final class TextForms {
         Forms.write(out, address.getAddress());
     }
 
+    private static Object readCurrency(ValueReader in) {
+        String code = in.text();
+        try {
+            return Currency.getInstance(code);
+        } catch (IllegalArgumentException unknown) {
+            throw new UndecodableException("the JDK of this node has no currency \"" + code + "\"", unknown);
+        }
+    }
+
     private static Object readAddress(ValueReader in) {
         String name = in.text();
         try {
-            return in.value() instanceof byte[] address
-                    ? InetAddress.getByAddress(name.isEmpty() ? null : name, address)
-                    : new Object();
+            return InetAddress.getByAddress(name.isEmpty() ? null : name, in.expect(byte[].class));
         } catch (UnknownHostException e) {
             throw in.damaged(String.valueOf(e.getMessage()));
         }
@@ -103,7 +111,7 @@ final class TextForms {
         if (host instanceof InetAddress address) {
             return new InetSocketAddress(address, port);
         }
-        return InetSocketAddress.createUnresolved(String.valueOf(host), port);
+        return InetSocketAddress.createUnresolved(in.require(String.class, host), port);
     }
 
     @SuppressWarnings("UnnecessaryStringBuilder") // it is the value
@@ -116,7 +124,7 @@ final class TextForms {
     }
 
     private static String text(ValueReader in) {
-        return String.valueOf(in.value());
+        return in.expect(String.class);
     }
 
     private static Object readUrl(ValueReader in) {

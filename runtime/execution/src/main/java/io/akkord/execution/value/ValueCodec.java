@@ -408,10 +408,11 @@ public final class ValueCodec {
     /**
      * Reads a value for display. Objects come as {@link io.akkord.execution.value.layout.Classless} if the value names their members.
      *
-     * @throws RuntimeException if it is damaged, or needs a class that is missing or not allowed
+     * @throws UndecodableException if it is damaged, or needs a class that is missing
+     * @throws NotAllowedException if it needs a class that the allow-list does not have
      */
     public @Nullable Object decodeWithoutClasses(byte[] bytes) {
-        return reader(bytes).value(MemberFilter.ALL);
+        return decode(reader(bytes).withoutClasses());
     }
 
     private ValueReader reader(byte[] bytes) {

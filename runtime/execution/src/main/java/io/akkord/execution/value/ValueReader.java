@@ -24,10 +24,12 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -150,10 +152,65 @@ final class ValueReader {
         return value;
     }
 
+    /** The next value, which must be of this class. */
+    <T> T expect(Class<T> type) {
+        return require(type, value());
+    }
+
+    /** The next value, which must be of this class or null. */
+    <T> Optional<T> optional(Class<T> type) {
+        Object value = value();
+        return value == null ? Optional.empty() : Optional.of(require(type, value));
+    }
+
+    /** Returns a value that was read, which must be of this class. */
+    <T> T require(Class<T> type, @Nullable Object value) {
+        if (!type.isInstance(value)) {
+            throw damaged("expected " + type.getTypeName() + " but found " + describe(value));
+        }
+        return type.cast(value);
+    }
+
+    private static String describe(@Nullable Object value) {
+        return value == null ? "null" : value.getClass().getTypeName();
+    }
+
+    /** Adds the next value. A sorted collection refuses one that it cannot compare, and a queue refuses null. */
+    void addTo(Collection<@Nullable Object> all) {
+        Object element = value();
+        try {
+            all.add(element);
+        } catch (ClassCastException | NullPointerException refusal) {
+            throw refusedBy(all, describe(element), refusal);
+        }
+    }
+
+    /** Adds the next key and its value, as {@link #addTo} does. */
+    void putInto(Map<@Nullable Object, @Nullable Object> map) {
+        Object key = value();
+        Object value = value();
+        try {
+            map.put(key, value);
+        } catch (ClassCastException | NullPointerException refusal) {
+            throw refusedBy(map, "an entry of " + describe(key) + " and " + describe(value), refusal);
+        }
+    }
+
+    private static UndecodableException refusedBy(Object collection, String content, RuntimeException refusal) {
+        return new UndecodableException(
+                "a " + collection.getClass().getSimpleName() + " cannot hold or compare " + content
+                        + "; the value is damaged, or a class differs between nodes",
+                refusal);
+    }
+
     private int tagBehindLayouts() {
         int tag = oneByte();
         for (; tag == Tags.LAYOUT; tag = oneByte()) {
-            Layout layout = Layout.decode(bytes());
+            byte[] stored = bytes();
+            if (stored.length < Integer.BYTES) {
+                throw damaged("a layout has only " + stored.length + " bytes");
+            }
+            Layout layout = Layout.decode(stored);
             layouts = layouts.isEmpty() ? new HashMap<>() : layouts;
             layouts.put(layout.key(), layout);
         }
@@ -179,6 +236,12 @@ final class ValueReader {
         Object value = value();
         classless = outer;
         return value;
+    }
+
+    /** From now on it reads as {@link ValueCodec#decodeWithoutClasses} does. */
+    ValueReader withoutClasses() {
+        classless = MemberFilter.ALL;
+        return this;
     }
 
     boolean isClassless() {

@@ -4,18 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.ThreadMXBean;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.value.bean.Cbor;
+import io.akkord.execution.value.convert.Converter;
 import io.akkord.execution.value.type.UndecodableException;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HostileBytesTest {
@@ -90,6 +96,71 @@ class HostileBytesTest {
         assertThatThrownBy(() -> codec.decode(out.toBytes()))
                 .isInstanceOf(UndecodableException.class)
                 .hasMessageContaining("more than the bytes that are left");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            an unknown order                   | 76 61             | no order with the number 97
+            a sorted set of two classes        | 23 02 06 02 0a 00 | TreeSet cannot hold or compare java.lang.String
+            a sorted map with a null key       | 26 01 00 00       | TreeMap cannot hold or compare an entry of null
+            a reversed set with null           | 2b 76 01 01 00    | TreeSet cannot hold or compare null
+            a reversed map with a null key     | 2c 76 01 01 00 00 | TreeMap cannot hold or compare an entry of null
+            a deque with null                  | 2d 01 00          | ArrayDeque cannot hold or compare null
+            properties with null               | 3e 01 0a 00 00 00 | Properties cannot hold or compare an entry of
+            a short layout                     | 39 01 00 00       | a layout has only 1 bytes
+            an unknown currency                | 68 01 41          | no currency "A"
+            a missing part without a reason    | 35 00             | a part is missing
+            an optional int of a text          | 28 0a 00          | expected java.lang.Integer but found java.lang.String
+            an optional long of an int         | 29 06 02          | expected java.lang.Long but found java.lang.Integer
+            an optional double of an int       | 2a 06 02          | expected java.lang.Double but found java.lang.Integer
+            a file without a name              | 69 00             | expected java.lang.String but found null
+            a URI of a number                  | 61 06 02          | expected java.lang.String but found java.lang.Integer
+            an address without bytes           | 6f 00 00          | expected byte[] but found null
+            a socket address without a host    | 70 02 00          | expected java.lang.String but found null
+            """)
+    void aDamagedValueIsNeverReadAsAnotherOneAndItsErrorNamesTheCause(String damage, String hex, String cause) {
+        byte[] bytes = HexFormat.ofDelimiter(" ").parseHex(hex);
+
+        assertThatThrownBy(() -> codec.decode(bytes))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining(cause);
+    }
+
+    @Test
+    void aValueForDisplayIsRefusedWithTheSameExceptionAsAnyOther() {
+        byte[] thirteenthMonth = {Tags.MONTH_DAY, 26, 2};
+
+        assertThatThrownBy(() -> codec.decodeWithoutClasses(thirteenthMonth))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining("MonthOfYear");
+    }
+
+    @Test
+    void aConvertedValueWithoutItsPartsIsCalledDamaged() {
+        assertThatThrownBy(() -> codec.decode(converted("scala.Some", Converter.Kind.LIBRARY)))
+                .hasMessageContaining("the stored form of a scala.Some lacks a part");
+        assertThatThrownBy(() -> codec.decodeWithoutClasses(converted("a.B", Converter.Kind.SERIALIZER)))
+                .hasMessageContaining("not stored as a serializer, a manifest and bytes");
+    }
+
+    private static byte[] converted(String name, Converter.Kind kind) {
+        ValueWriter out = ValueWriter.keeping(100);
+        out.oneByte(Tags.CONVERTED);
+        out.type(name, kind.ordinal());
+        out.oneByte(Tags.NULL);
+        return out.toBytes();
+    }
+
+    @Test
+    void bytesInPlaceOfATimeAreRefusedWithTheExpectedType() throws IOException {
+        ObjectMapper mapper = Cbor.of(RandomObjects.Plain.class);
+        byte[] fields = mapper.writeValueAsBytes(Map.of("duration", new byte[1]));
+
+        assertThatThrownBy(() -> mapper.readValue(fields, RandomObjects.Plain.class))
+                .hasMessageContaining("Cannot deserialize value of type `java.time.Duration`");
     }
 
     @Test

@@ -79,7 +79,12 @@ public final class Cbor {
         LookupCache<Object, JavaType> types = new LRUMap<>(16, 200);
         return CBORMapper.builder(factory)
                 .typeFactory(TypeFactory.defaultInstance().withCache(types))
-                .addModules(new ParameterNamesModule(), new Jdk8Module(), new JavaTimeModule(), refusals())
+                .addModules(
+                        new ParameterNamesModule(),
+                        new Jdk8Module(),
+                        new JavaTimeModule(),
+                        new CheckedTimes(),
+                        refusals())
                 .visibility(PropertyAccessor.ALL, Visibility.NONE)
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)
                 .visibility(PropertyAccessor.CREATOR, Visibility.ANY)

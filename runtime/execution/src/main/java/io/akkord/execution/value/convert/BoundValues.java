@@ -6,9 +6,9 @@ import io.akkord.api.AkkordException;
 import io.akkord.execution.value.bean.Cbor;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.Notices;
+import io.akkord.execution.value.type.UndecodableException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +70,14 @@ public final class BoundValues {
     }
 
     private static Serializers.Payload payload(@Nullable Object stored) {
-        List<?> parts = (List<?>) Objects.requireNonNull(stored);
-        return new Serializers.Payload((String) parts.get(0), (String) parts.get(1), (byte[]) parts.get(2));
+        if (stored instanceof List<?> parts
+                && parts.size() == 3
+                && parts.get(0) instanceof String serializer
+                && parts.get(1) instanceof String manifest
+                && parts.get(2) instanceof byte[] bytes) {
+            return new Serializers.Payload(serializer, manifest, bytes);
+        }
+        throw new UndecodableException("damaged value: an object is not stored as a serializer, a manifest and bytes");
     }
 
     /** Returns the JSON or CBOR of a stored object as maps and lists, for display. */

@@ -2,6 +2,7 @@ package io.akkord.execution.value.library;
 
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.Supertypes;
+import io.akkord.execution.value.type.UndecodableException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,22 @@ public final class LibraryValue {
     }
 
     public Object restore(@Nullable Object stored) {
-        return form.restore().apply(calls, stored);
+        try {
+            return form.restore().apply(calls, stored);
+        } catch (RuntimeException e) {
+            if (isMisfit(e) || isMisfit(e.getCause())) {
+                throw new UndecodableException(
+                        "damaged value: the stored form of a " + name() + " lacks a part, or has one of the wrong type",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** The forms and the libraries check what they are given only by casting and indexing it. */
+    private static boolean isMisfit(@Nullable Throwable thrown) {
+        return thrown instanceof ClassCastException
+                || thrown instanceof NullPointerException
+                || thrown instanceof IndexOutOfBoundsException;
     }
 }
