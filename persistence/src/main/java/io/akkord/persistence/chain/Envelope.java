@@ -47,7 +47,22 @@ record Envelope(long number, long previousHash, StoredBody body) {
                     Damage.Kind.SCHEMA,
                     String.format("its format byte is %02x, and only %02x is known here", bytes[0], FORMAT)));
         }
-        return Optional.empty();
+        return hasTypeAndVersion(bytes)
+                ? Optional.empty()
+                : Optional.of(new Finding(Damage.Kind.FORMAT, "it names no valid type and version of an event"));
+    }
+
+    private static boolean hasTypeAndVersion(byte[] bytes) {
+        int length = bytes[TYPE_AT - 1];
+        if (length < 1 || length > Math.min(StoredBody.MAX_TYPE_LENGTH, bytes.length - TYPE_AT)) {
+            return false;
+        }
+        for (int at = TYPE_AT; at < TYPE_AT + length; at++) {
+            if (bytes[at] < 0) {
+                return false;
+            }
+        }
+        return (bytes[CRC_END] | bytes[CRC_END + 1]) != 0;
     }
 
     /** What {@link #check} found. */

@@ -1,5 +1,8 @@
 package io.akkord.persistence.schema;
 
+import java.time.DateTimeException;
+import java.time.ZoneId;
+
 /** Checks that columns of one event belong together; both directions use it, so a journal never holds what it refuses. */
 final class Columns {
 
@@ -38,6 +41,18 @@ final class Columns {
             throw new IllegalArgumentException(
                     "\"" + name + "\" is not a known " + type.getSimpleName()
                             + "; a newer Akkord wrote it: use a release that is at least as new",
+                    e);
+        }
+    }
+
+    /** The zone of that name, which the JDK that wrote the event has known. */
+    static ZoneId zone(String name) {
+        try {
+            return ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    "the JDK of this node has no time zone \"" + name
+                            + "\"; use a JDK that is at least as new as the writer's",
                     e);
         }
     }

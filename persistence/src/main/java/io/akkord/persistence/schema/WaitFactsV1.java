@@ -3,7 +3,6 @@ package io.akkord.persistence.schema;
 import io.akkord.api.Schedule;
 import io.akkord.core.await.Given;
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.time.ZoneId;
 
 /** Version 1 of timers, signals, results of other graphs and schedules. Never change a field here: add a version beside it. */
 final class WaitFactsV1 {
@@ -79,7 +78,7 @@ final class WaitFactsV1 {
         }
 
         GraphEvent.ScheduleSet event() {
-            return new GraphEvent.ScheduleSet(new Schedule(cron, ZoneId.of(zone)), bytes, wallMillis);
+            return new GraphEvent.ScheduleSet(new Schedule(cron, Columns.zone(zone)), bytes, wallMillis);
         }
     }
 

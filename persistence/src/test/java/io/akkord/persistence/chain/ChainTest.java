@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.persistence.schema.StoredBody;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,19 @@ class ChainTest {
             Damage damage = damageOf(List.of(records.get(0), new JournalRecord(flipped), records.get(2)));
             assertThat(damage.number()).as("bit %d", bit).isEqualTo(2);
             assertThat(damage.kind()).isEqualTo(Damage.Kind.CHECKSUM);
+        }
+    }
+
+    @Test
+    void aRecordWithTheRightChecksumButNoValidTypeOrVersionIsDamage() {
+        int length = Envelope.TYPE_AT - 1;
+        int[][] changes = {{length, 0}, {length, 99}, {length, 200}, {Envelope.TYPE_AT, 0xE4}, {length - 1, 0}};
+        for (int[] change : changes) {
+            byte[] bytes = records(ID, 1).get(0).bytes();
+            bytes[change[0]] = (byte) change[1];
+            ByteBuffer.wrap(bytes).putInt(Envelope.CRC_AT, Envelope.crc(bytes, Envelope.CRC_AT));
+
+            assertThat(damageOf(List.of(new JournalRecord(bytes))).message()).contains("no valid type and version");
         }
     }
 

@@ -1,11 +1,14 @@
 package io.akkord.persistence.schema;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,42 @@ class GraphEventSchemaTest {
         assertUnreadable("GraphSealed", Arrays.copyOf(sealed, sealed.length + 1));
         assertUnreadable("GraphSealed", Arrays.copyOf(sealed, sealed.length - 1));
         assertUnreadable("GraphSealed", new byte[0]);
+    }
+
+    @Test
+    void aTimeZoneThatThisJdkLacksIsNamedWithWhatToDo() {
+        Schedule schedule = Schedule.every("@daily").in(ZoneId.of("Europe/Rome"));
+        StoredBody stored = changed(new GraphEvent.ScheduleSet(schedule, new byte[0], 1), "Rome", "Ruhr");
+
+        assertThatThrownBy(() -> schema.decode(stored))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining("no time zone \"Europe/Ruhr\"; use a JDK");
+    }
+
+    @Test
+    void aStoredTextWithHalfOfASurrogatePairIsRefused() {
+        StoredBody stored = changed(new GraphEvent.WorkerSeen(0, "xyz", "node"), "xyz", "\u00ed\u00a0\u0080");
+
+        assertThatThrownBy(() -> schema.decode(stored))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining("half of a surrogate pair");
+    }
+
+    @Test
+    void aNullInAStoredListIsRefused() {
+        Failure failure = new Failure("a.B", "no", List.of("xyz"), List.of());
+        StoredBody stored = changed(new GraphEvent.TaskFailed(0, 1, 0, 1, failure), "cxyz", "\u00f6");
+
+        assertThatThrownBy(() -> schema.decode(stored))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining("found VALUE_NULL");
+    }
+
+    /** Replaces stored bytes, which are given as a character each. */
+    private StoredBody changed(GraphEvent event, String bytes, String replacement) {
+        StoredBody stored = schema.encode(event);
+        String changed = new String(stored.bytes(), ISO_8859_1).replace(bytes, replacement);
+        return new StoredBody(stored.type(), stored.version(), changed.getBytes(ISO_8859_1));
     }
 
     private void assertUnreadable(String type, byte[] body) {

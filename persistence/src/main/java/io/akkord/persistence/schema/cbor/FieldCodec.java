@@ -3,6 +3,7 @@ package io.akkord.persistence.schema.cbor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.io.IOException;
@@ -93,7 +94,7 @@ interface FieldCodec {
                 case INT -> in.getIntValue();
                 case LONG -> in.getLongValue();
                 case DOUBLE -> in.getDoubleValue();
-                case STRING -> in.getText();
+                case STRING -> UnicodeText.requireWellFormed("the text", in.getText());
                 case BYTES -> in.getBinaryValue();
                 case INTS, LONGS -> unpack(in.getBinaryValue());
             };
@@ -149,9 +150,9 @@ interface FieldCodec {
         @Override
         public Object read(JsonParser in) throws IOException {
             expect(in, JsonToken.START_ARRAY);
-            List<@Nullable Object> list = new ArrayList<>();
+            List<Object> list = new ArrayList<>();
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                list.add(in.hasToken(JsonToken.VALUE_NULL) ? null : elements.read(in));
+                list.add(elements.read(in));
             }
             return list;
         }

@@ -43,7 +43,7 @@ class CborBodiesTest {
                 new byte[size],
                 IntStream.range(0, size).toArray(),
                 new long[] {Long.MIN_VALUE, size, Long.MAX_VALUE},
-                Arrays.asList("x".repeat(size), null),
+                List.of("x".repeat(size), ""),
                 new Tree(size, Collections.nCopies(size % 300, new Tree(Integer.MIN_VALUE, List.of()))));
     }
 
