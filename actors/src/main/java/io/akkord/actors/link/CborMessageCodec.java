@@ -13,11 +13,13 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
 import io.akkord.actors.serialization.FormerProtocols;
+import io.akkord.actors.serialization.WellFormedTexts;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.link.MessageCodec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.execution.value.bean.CheckedTimes;
 import io.akkord.persistence.schema.cbor.PackedArrays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +56,8 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
                 .addModule(new ParameterNamesModule())
                 .addModule(new Jdk8Module())
                 .addModule(new JavaTimeModule())
+                .addModule(new CheckedTimes())
+                .addModule(new WellFormedTexts())
                 .addModule(new PackedArrays())
                 .enable(
                         DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,

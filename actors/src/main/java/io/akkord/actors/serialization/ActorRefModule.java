@@ -54,7 +54,7 @@ final class ActorRefModule extends SimpleModule {
             @Override
             public ActorRef deserialize(JsonParser in, DeserializationContext context) throws IOException {
                 return in.hasToken(JsonToken.VALUE_STRING)
-                        ? resolver(system).resolveActorRef(in.getText())
+                        ? resolver(system).resolveActorRef(context.readValue(in, String.class))
                         : (ActorRef) context.handleUnexpectedToken(ActorRef.class, in);
             }
         });

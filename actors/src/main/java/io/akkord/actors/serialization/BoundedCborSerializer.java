@@ -19,6 +19,7 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import io.akkord.execution.value.bean.CheckedTimes;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.UncheckedIOException;
@@ -84,6 +85,8 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
                 .addModule(new ParameterNamesModule(JsonCreator.Mode.PROPERTIES))
                 .addModule(new Jdk8Module())
                 .addModule(new JavaTimeModule())
+                .addModule(new CheckedTimes())
+                .addModule(new WellFormedTexts())
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)
                 // Methods such as isTransient() are not properties.
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)

@@ -3,13 +3,17 @@ package io.akkord.actors.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.akkord.actors.protocol.Contents;
 import io.akkord.actors.protocol.Mutations;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -116,5 +120,29 @@ class MessageCodecTest {
 
         assertThat(codec.decode(codec.encode(new ToSupervisor.Unreachable(List.of("cut \ud83d")))))
                 .isEqualTo(new ToSupervisor.Unreachable(List.of("cut \ufffd")));
+    }
+
+    @Test
+    void aReceivedTextWithHalfOfASurrogatePairIsRefused() {
+        CborMessageCodec<ToSupervisor> codec = new CborMessageCodec<>(ToSupervisor.class);
+        byte[] sent = codec.encode(new ToSupervisor.Unreachable(List.of("xyz")));
+
+        assertThatThrownBy(() -> codec.decode(Mutations.withLoneSurrogateFor("xyz", sent)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("half of a surrogate pair");
+    }
+
+    @Test
+    void bytesInPlaceOfADurationAreRefusedWithTheExpectedType() throws IOException {
+        CborMessageCodec<ToWorker> codec = new CborMessageCodec<>(ToWorker.class);
+        byte[] fields = new CBORMapper().writeValueAsBytes(Map.of("options", List.of(Map.of("deadline", new byte[1]))));
+        byte tag = codec.encode(new ToWorker.DefineOptions(0, List.of()))[0];
+
+        assertThatThrownBy(() -> codec.decode(ByteBuffer.allocate(1 + fields.length)
+                        .put(tag)
+                        .put(fields)
+                        .array()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("Cannot deserialize value of type `java.time.Duration`");
     }
 }

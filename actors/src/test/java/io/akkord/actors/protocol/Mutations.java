@@ -1,5 +1,7 @@
 package io.akkord.actors.protocol;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
@@ -16,6 +18,13 @@ public final class Mutations {
             bytes = once(bytes, random);
         }
         return bytes;
+    }
+
+    /** A copy in which the three bytes of a text are those of a lone surrogate, which UTF-8 does not allow. */
+    public static byte[] withLoneSurrogateFor(String threeLetters, byte[] original) {
+        return new String(original, ISO_8859_1)
+                .replace(threeLetters, "\u00ed\u00a0\u0080")
+                .getBytes(ISO_8859_1);
     }
 
     /** Near the beginning more often than not: there stand the names and lengths. */

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Everything that travels between nodes, as Akka turns it into bytes and back. */
 class ProtocolSerializationTest {
@@ -341,5 +342,18 @@ class ProtocolSerializationTest {
             assertThat(read(write(sent), manifest(sent)))
                     .isEqualTo(new ClientReply.Refused(pairs + "\ufffd \ufffd \ufffd"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KEY", "VAL", "WHO", "REF"})
+    void aReceivedLoneSurrogateIsRefusedInAKeyATextOrAReference(String place) {
+        Object sent = new GraphCommand.AcceptCode(
+                1,
+                Map.of("KEY", "VAL"),
+                "WHO",
+                ActorRecipient.of(ref("REF").unsafeUpcast().narrow()));
+
+        assertThatThrownBy(() -> read(Mutations.withLoneSurrogateFor(place, write(sent)), manifest(sent)))
+                .hasMessageContaining("half of a surrogate pair");
     }
 }
