@@ -3,10 +3,14 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.bag.Bag;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
@@ -15,6 +19,7 @@ import org.apache.avro.file.DataFileWriter;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,5 +123,36 @@ class AvroTablesTest extends WithTables {
 
         assertRefused(() -> tables.avro(recursive).rows(), "recursive type 'node'", "Bags.avro");
         assertRefused(() -> tables.avro(cut.toString()).rows(), "cut.avro", "truncated");
+    }
+
+    @Test
+    void aDamagedValueIsRefusedWithItsCause() throws IOException {
+        String symbol = "{'type':'enum','name':'e','symbols':['x']}";
+        String date = "{'type':'int','logicalType':'date'}";
+        String nulls = record("r", Collections.nCopies(20, "'null'").toArray(String[]::new));
+
+        assertRefused(() -> tables.avro(damaged(symbol, 7)).rows(), "1 choices", "the index 7");
+        assertRefused(() -> tables.avro(damaged("['null','int']", -1)).rows(), "2 choices", "the index -1");
+        assertRefused(() -> tables.avro(damaged(date, 1L << 32)).rows(), "an int has the value 4294967296");
+        assertRefused(
+                () -> tables.avro(damaged("{'type':'array','items':" + nulls + "}", 100_000, 0))
+                        .rows(),
+                "damaged");
+    }
+
+    /** Writes a file whose only record consists of these numbers. */
+    private String damaged(String type, long... numbers) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Path file = folder.resolve("damaged" + numbers[0] + ".avro");
+        try (DataFileWriter<Object> out = new DataFileWriter<>(new GenericDatumWriter<>())) {
+            for (long number : numbers) {
+                EncoderFactory.get().directBinaryEncoder(bytes, null).writeLong(number);
+            }
+            out.create(new Schema.Parser().parse(type.replace('\'', '"')), file.toFile());
+            out.appendEncoded(ByteBuffer.wrap(bytes.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return file.toString();
     }
 }

@@ -130,6 +130,9 @@ final class AvroBlocks implements Closeable {
 
     private byte[] unsnap(byte[] stored) throws IOException {
         int end = stored.length - Integer.BYTES;
+        if (end < 1) {
+            throw new EOFException();
+        }
         byte[] plain = new byte[allowed(SnappyDecompressor.getUncompressedLength(stored, 0))];
         new SnappyDecompressor().decompress(stored, 0, end, plain, 0, plain.length);
         CRC32 checksum = new CRC32();
@@ -162,13 +165,14 @@ final class AvroBlocks implements Closeable {
 
     private long number() throws IOException {
         long zigzag = 0;
-        for (int shift = 0; ; shift += 7) {
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = bytes(1)[0];
             zigzag |= (next & 0x7FL) << shift;
             if (next >= 0) {
                 return (zigzag >>> 1) ^ -(zigzag & 1);
             }
         }
+        throw new IOException("a number has more than ten bytes");
     }
 
     private byte[] bytes(long length) throws IOException {

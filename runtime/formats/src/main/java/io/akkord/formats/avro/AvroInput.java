@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.List;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
@@ -25,18 +26,41 @@ public final class AvroInput {
         this.size = block.length;
     }
 
-    /** For numbers, indexes and counts. */
+    /** For counts, and for the numbers that need no check. */
     public BinaryDecoder decoder() {
         return in;
+    }
+
+    /** Reads a value of the type {@code int} or {@code long}. Avro's own decoder drops the bits that an {@code int} has too many. */
+    public long whole(Schema schema) throws IOException {
+        long value = in.readLong();
+        if (value != (int) value && schema.getType() == Schema.Type.INT) {
+            throw new IOException("an int has the value " + value + ", which is out of its range");
+        }
+        return value;
+    }
+
+    /** Reads an index, and returns the symbol of an enum or the branch of a union that it chooses. */
+    public <T> T oneOf(List<T> choices) throws IOException {
+        long index = in.readLong();
+        if (index < 0 || index >= choices.size()) {
+            throw new IOException(
+                    "an enum or a union has " + choices.size() + " choices, but a value has the index " + index);
+        }
+        return choices.get((int) index);
     }
 
     void beginRecord() {
         values = 0;
     }
 
-    /** Must be called for each element of an array. */
+    /** Must be called for each element of an array and each field of a nested record. */
     public void countValue() throws IOException {
-        if (++values > 4L * size + MOST_EMPTY_VALUES) {
+        requireRoomFor(++values);
+    }
+
+    void requireRoomFor(long count) throws EOFException {
+        if (count > 4L * size + MOST_EMPTY_VALUES) {
             throw new EOFException();
         }
     }

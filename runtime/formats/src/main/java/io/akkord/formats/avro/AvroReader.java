@@ -31,13 +31,24 @@ public final class AvroReader implements Closeable {
         this.file = file;
         this.blocks = new AvroBlocks(file, from, to, maxBlockBytes);
         try {
-            this.schema = new Schema.Parser(NameValidator.NO_VALIDATION)
-                    .setValidateDefaults(false)
-                    .parse(blocks.open(storage));
+            this.schema = parse(blocks.open(storage));
         } catch (IOException | RuntimeException e) {
             try (blocks) {
                 throw fault("header", e);
             }
+        }
+    }
+
+    private static Schema parse(String text) throws IOException {
+        try {
+            return new Schema.Parser(NameValidator.NO_VALIDATION)
+                    .setValidateDefaults(false)
+                    .parse(text);
+        } catch (NullPointerException e) {
+            // That is how Avro's parser reports these two faults.
+            throw new IOException("its schema is incomplete, or uses a type that it does not define", e);
+        } catch (StackOverflowError e) {
+            throw new IOException("the types of its schema are nested too deeply", e);
         }
     }
 
@@ -58,6 +69,7 @@ public final class AvroReader implements Closeable {
                 AvroBlocks.Block block = blocks.next();
                 records = block.records();
                 input = new AvroInput(block.bytes());
+                input.requireRoomFor(records);
             }
         } catch (IOException | RuntimeException e) {
             throw faultInBlock(e);

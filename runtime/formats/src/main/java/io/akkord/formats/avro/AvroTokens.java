@@ -43,13 +43,13 @@ final class AvroTokens {
         switch (schema.getType()) {
             case NULL -> out.writeNull();
             case BOOLEAN -> out.writeBoolean(in.readBoolean());
-            case INT, LONG -> whole(schema, in.readLong());
+            case INT, LONG -> whole(schema, input.whole(schema));
             case FLOAT -> out.writeNumber(in.readFloat());
             case DOUBLE -> out.writeNumber(in.readDouble());
             case STRING -> out.writeString(input.text());
-            case ENUM -> out.writeString(schema.getEnumSymbols().get(in.readEnum()));
+            case ENUM -> out.writeString(input.oneOf(schema.getEnumSymbols()));
             case BYTES, FIXED -> binary(schema, input.binary(schema));
-            case UNION -> copy(schema.getTypes().get(in.readIndex()), depth);
+            case UNION -> copy(input.oneOf(schema.getTypes()), depth);
             case RECORD -> fields(schema, depth + 1);
             case ARRAY -> elements(schema.getElementType(), depth + 1);
             case MAP -> entries(schema.getValueType(), depth + 1);

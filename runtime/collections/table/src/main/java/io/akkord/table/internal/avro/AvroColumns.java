@@ -109,6 +109,7 @@ final class AvroColumns {
                 (in, out) -> {
                     out.writeStartObject();
                     for (int i = 0; i < fields.size(); i++) {
+                        in.countValue();
                         out.writeFieldName(fields.get(i));
                         members.get(i).toJson().copy(in, out);
                     }
@@ -169,7 +170,7 @@ final class AvroColumns {
         return new AvroType(
                 whole.sql(),
                 whole.encoding(),
-                (in, out) -> branches.get(in.decoder().readIndex()).toColumn().copy(in, out),
-                (in, out) -> branches.get(in.decoder().readIndex()).toJson().copy(in, out));
+                (in, out) -> in.oneOf(branches).toColumn().copy(in, out),
+                (in, out) -> in.oneOf(branches).toJson().copy(in, out));
     }
 }

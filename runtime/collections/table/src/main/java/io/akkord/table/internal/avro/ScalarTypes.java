@@ -57,8 +57,7 @@ final class ScalarTypes {
             case STRING -> logical.equals("uuid")
                     ? AvroType.text("UUID", in -> UUID.fromString(in.text()).toString())
                     : AvroType.text("VARCHAR", AvroInput::text);
-            case ENUM -> AvroType.text(
-                    "VARCHAR", in -> schema.getEnumSymbols().get(in.decoder().readEnum()));
+            case ENUM -> AvroType.text("VARCHAR", in -> in.oneOf(schema.getEnumSymbols()));
             case BYTES, FIXED -> binary(schema, logical);
             default -> NULL;
         };
@@ -71,14 +70,12 @@ final class ScalarTypes {
         ChronoUnit unit =
                 logical.endsWith("nanos") ? ChronoUnit.NANOS : toMicros == 1 ? ChronoUnit.MICROS : ChronoUnit.MILLIS;
         return switch (logical) {
-            case "date" -> AvroType.text(
-                            "DATE",
-                            in -> DAY.format(LocalDate.ofEpochDay(in.decoder().readInt())))
-                    .staged(Encoding.DATE, (in, out) -> out.addInt(in.decoder().readInt()));
+            case "date" -> AvroType.text("DATE", in -> DAY.format(LocalDate.ofEpochDay(in.whole(schema))))
+                    .staged(Encoding.DATE, (in, out) -> out.addInt((int) in.whole(schema)));
             case "time-millis", "time-micros" -> AvroType.text(
                     "TIME",
                     in -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(
-                            Duration.of(in.decoder().readLong(), unit).toNanos())));
+                            Duration.of(in.whole(schema), unit).toNanos())));
             case "timestamp-millis", "timestamp-micros" -> AvroType.text(
                             "TIMESTAMP WITH TIME ZONE", in -> timestamp(in, unit) + "+00")
                     .staged(Encoding.INSTANT, scaled);
@@ -89,8 +86,8 @@ final class ScalarTypes {
             case "local-timestamp-nanos" -> AvroType.text("TIMESTAMP_NS", in -> timestamp(in, unit));
             default -> AvroType.text(
                             schema.getType() == Schema.Type.INT ? "INTEGER" : "BIGINT",
-                            in -> Long.toString(in.decoder().readLong()))
-                    .staged(Encoding.LONG, (in, out) -> out.addLong(in.decoder().readLong()));
+                            in -> Long.toString(in.whole(schema)))
+                    .staged(Encoding.LONG, (in, out) -> out.addLong(in.whole(schema)));
         };
     }
 
