@@ -28,10 +28,16 @@ final class Cursor {
         return isThere;
     }
 
+    boolean takeAny(String characters) {
+        boolean isThere = characters.indexOf(peek()) >= 0;
+        at += isThere ? 1 : 0;
+        return isThere;
+    }
+
     /** Passes up to two of these characters. */
     void pass(String characters) {
-        for (int i = 0; i < 2 && characters.indexOf(peek()) >= 0; i++) {
-            at++;
+        if (takeAny(characters)) {
+            takeAny(characters);
         }
     }
 

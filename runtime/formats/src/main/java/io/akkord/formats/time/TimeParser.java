@@ -65,14 +65,14 @@ public final class TimeParser {
         int digits = in.digitsAhead();
         int first = digits == 0 ? month(in) : in.number(1, digits == 4 ? 4 : 2);
         int mark = in.peek();
-        in.pass(BETWEEN);
+        passMarks(in, digits == 0);
         boolean isNamed = digits > 0 && !Cursor.isDigit(in.peek());
         int second = isNamed ? month(in) : in.number(1, 2);
         in.require(
                 (digits == 0 || isNamed)
                         ? BETWEEN.indexOf(in.peek()) >= 0
                         : (in.peek() == mark && "-/.".indexOf(mark) >= 0));
-        in.pass(BETWEEN);
+        passMarks(in, isNamed);
         if (digits == 4) {
             return epochDay(in, first, second, in.number(1, 2));
         }
@@ -83,6 +83,15 @@ public final class TimeParser {
         // Wherever dates are written with points, the day is first.
         in.require(isNamed || mark == '.' || first == second || order == DateOrder.DAY_FIRST);
         return epochDay(in, year, second, first);
+    }
+
+    /** A hyphen behind another mark is a minus sign, unless that mark ends an abbreviation, as in {@code 15-Sept.-2024}. */
+    private static void passMarks(Cursor in, boolean followsName) {
+        boolean endsAbbreviation = followsName && in.peek() == '.';
+        if (in.takeAny(BETWEEN)) {
+            in.require(endsAbbreviation || in.peek() != '-');
+            in.takeAny(BETWEEN);
+        }
     }
 
     private static int month(Cursor in) {
@@ -139,7 +148,7 @@ public final class TimeParser {
         }
         int hours = in.number(2, 2);
         int minutes = in.take(':') || !in.isAtEnd() ? in.number(2, 2) : 0;
-        in.require(hours <= 18 && minutes < 60);
+        in.require(minutes < 60 && hours * 60 + minutes <= 18 * 60);
         return (isWest ? -60 : 60) * (hours * 60L + minutes) * SECOND;
     }
 }
