@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -72,6 +73,9 @@ public final class JsonText {
                     describe(e)
                             + (isObject ? "" : "; each message, or each line of a file, must be one complete record"),
                     e);
+        } catch (CharConversionException e) {
+            // Jackson takes bytes that begin with zeros for UTF-32.
+            throw new IllegalArgumentException("it is not JSON in UTF-8: " + e.getMessage(), e);
         }
     }
 
