@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,7 +102,9 @@ final class CronFields {
             throw refusal("use five fields (minute hour day month weekday), or six with a leading field for seconds");
         }
         for (Field field : Field.values()) {
-            for (String item : fields.get(field.ordinal()).split(",", -1)) {
+            // Each relative item is tried on each day of a search, so a repeated one is kept only once.
+            for (String item :
+                    new LinkedHashSet<>(List.of(fields.get(field.ordinal()).split(",", -1)))) {
                 allow(field, item);
             }
         }

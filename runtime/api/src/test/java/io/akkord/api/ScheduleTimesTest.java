@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,15 @@ class ScheduleTimesTest {
             """)
     void theNextTimeIsThatOfACrontab(String cron, ZoneId zone, Instant after, Instant next) {
         assertThat(Schedule.every(cron).in(zone).next(after)).isEqualTo(next);
+    }
+
+    @Test
+    @Timeout(60)
+    void anItemThatIsRepeatedVeryOftenDoesNotStallTheSearch() {
+        Schedule schedule = Schedule.every("0 0 * FEB " + "MON#5,".repeat(200_000) + "MON#5")
+                .in(ZoneId.of("Europe/Berlin"));
+
+        assertThat(schedule.next(Instant.parse("2073-01-01T00:00:00Z"))).isEqualTo("2112-02-28T23:00:00Z");
     }
 
     @Test
