@@ -58,6 +58,7 @@
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>
+    <module>samples/fuzz</module>
     <module>samples</module>
   </modules>
 
@@ -144,6 +145,7 @@
     <scalatest-junit-runner.version>0.2.0</scalatest-junit-runner.version>
     <mima.version>2.4.34</mima.version>
     <archunit.version>1.4.1</archunit.version>
+    <jazzer.version>0.30.0</jazzer.version>
 
     <!-- The newest that run on 17: Error Prone 2.43 needs 21. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -606,6 +608,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
