@@ -159,7 +159,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(COMMAND_LINE)
                 .and()
                 .haveNameNotMatching(
-                        "io\\.akkord\\.(execution\\.log\\.Notice|cluster\\.node\\.(WorkerMain|WorkerProcesses))")
+                        "io\\.akkord\\.(execution\\.log\\.Notice|cluster\\.jvm\\.FallbackLogging.*|cluster\\.node\\.(WorkerMain|WorkerProcesses))")
                 .and()
                 .doNotHaveSimpleName("TableActions") // show() is called in order to print.
                 .and()

@@ -38,6 +38,7 @@ class ContributionsTest {
                         "daily",
                         "nexmark",
                         "sensors",
+                        "endurance",
                         "drill",
                         "failover",
                         "orders",
