@@ -66,6 +66,9 @@ public final class JsonText {
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("a second value follows the first");
             }
+            if (parser.currentLocation().getByteOffset() >= 0) {
+                refusePadding(json);
+            }
             return record;
         } catch (JsonProcessingException e) {
             boolean isObject = new String(json, UTF_8).strip().endsWith("}");
@@ -76,6 +79,15 @@ public final class JsonText {
         } catch (CharConversionException e) {
             // Jackson takes bytes that begin with zeros for UTF-32.
             throw new IllegalArgumentException("it is not JSON in UTF-8: " + e.getMessage(), e);
+        }
+    }
+
+    /** Jackson's parser for UTF-8 pads names with the byte 0xFF, so it can take a damaged name for one that it has seen before. */
+    private static void refusePadding(byte[] json) {
+        for (byte each : json) {
+            if (each == (byte) 0xFF) {
+                throw new IllegalArgumentException("it is not JSON in UTF-8: it contains the byte 0xff");
+            }
         }
     }
 
