@@ -101,7 +101,7 @@ final class BeanForm {
             throw in.damaged(type.getName() + " cannot be decoded from fields on this node");
         }
         try {
-            return SingletonForm.resolved(in, read(in, fields, type));
+            return SingletonForm.resolved(in, in.require(Object.class, read(in, fields, type)));
         } catch (IOException e) {
             throw new UndecodableException(
                     "a value of class " + type.getName() + " cannot be decoded: " + firstLine(e)

@@ -146,6 +146,19 @@ class HostileBytesTest {
                 .hasMessageContaining("not stored as a serializer, a manifest and bytes");
     }
 
+    @Test
+    void anObjectWhoseFieldsAreStoredAsNullIsCalledDamaged() {
+        ValueWriter out = ValueWriter.keeping(100);
+        out.oneByte(Tags.BEAN);
+        out.type(RandomValues.Bean.class.getName(), 0);
+        out.oneByte(1);
+        out.oneByte(0xF6);
+
+        assertThatThrownBy(() -> codec.decode(out.toBytes()))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining("but found null");
+    }
+
     private static byte[] converted(String name, Converter.Kind kind) {
         ValueWriter out = ValueWriter.keeping(100);
         out.oneByte(Tags.CONVERTED);
