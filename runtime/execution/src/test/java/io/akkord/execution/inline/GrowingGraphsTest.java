@@ -12,10 +12,14 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskFuture;
+import io.akkord.execution.loop.EventLoop;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a task returned becomes part of its graph; the same programs run on clusters. */
 class GrowingGraphsTest {
@@ -222,5 +226,35 @@ class GrowingGraphsTest {
             assertThat(second.result().toCompletableFuture()).isCompletedWithValue(56L);
             assertThat(third.result().toCompletableFuture()).isCompletedWithValue(81);
         }
+    }
+
+    static Task<Boolean> approval(String order) {
+        return Task.awaiting("approval", Boolean.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void equalTasksThatShareOneSignalAreReportedButOneTaskInTwoPlacesIsNot(boolean areDistinct) {
+        List<String> log = new CopyOnWriteArrayList<>();
+        InlineCluster cluster = new InlineCluster(
+                EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START),
+                getClass().getClassLoader(),
+                InlineCodecs.NONE,
+                true);
+        cluster.listen(new ClusterListener() {
+            @Override
+            public void log(System.Logger.Level level, String message) {
+                log.add(message);
+            }
+        });
+        Task<Boolean> first = Task.literal("order").flatMap(GrowingGraphsTest::approval);
+        Task<Boolean> second = areDistinct ? Task.literal("order").flatMap(GrowingGraphsTest::approval) : first;
+        try (Session listened = new InlineSession(cluster)) {
+            GraphHandle<Boolean> graph = listened.submit("approvals", Task.combine(Boolean::logicalAnd, first, second));
+            listened.signal("approvals", "approval", true);
+
+            assertThat(graph.await()).isTrue();
+        }
+        assertThat(log).filteredOn(line -> line.contains("share the signal")).hasSize(areDistinct ? 1 : 0);
     }
 }

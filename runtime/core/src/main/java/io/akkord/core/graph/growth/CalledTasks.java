@@ -77,6 +77,11 @@ public final class CalledTasks {
         return vertex >= 0 && merged.hasProducedEffects(vertex);
     }
 
+    /** Whether equal tasks were merged into a task, or into one from which it descends. */
+    public boolean standsForSeveral(int task) {
+        return merged.standsForSeveral(task);
+    }
+
     /** Whether a vertex belongs to a step that its saga has stopped in order to undo it. */
     public boolean isSettled(int vertex) {
         if (settledCalls.isEmpty()) {

@@ -63,13 +63,18 @@ final class MergedTasks {
         return withEffects.get(task);
     }
 
+    /** Whether equal tasks were merged into this one, or into one from which it descends. */
+    boolean standsForSeveral(int task) {
+        return merged.get(task) || merged.get(rootOf(task));
+    }
+
     private static boolean hasEffect(GraphSegment segment) {
         return segment.optionsTable().stream().anyMatch(TaskOptions::effect);
     }
 
     /** Refuses the tasks that a parent returns or calls if they have an effect and it stands for several. */
     void requireOwnEffects(int parent, GraphSegment segment) {
-        if ((merged.get(parent) || merged.get(rootOf(parent))) && hasEffect(segment)) {
+        if (standsForSeveral(parent) && hasEffect(segment)) {
             throw new IllegalArgumentException(
                     "several equal tasks were merged into one, which now produces an effect that would happen only once"
                             + ADVICE);

@@ -280,6 +280,13 @@ public final class WaitGate implements Gate {
         @Override
         public void takeSignal(int task) {
             recorder.record(new GraphEvent.SignalTaken(task));
+            if (state.calledTasks().standsForSeveral(task)) {
+                recorder.instruct(
+                        new Instruction.Warn(
+                                "several equal tasks were merged into one, so they share the signal that task "
+                                        + state.graph().key(task)
+                                        + " has taken; mark each of them impure() if each needs its own signal, or use one Task object in all places"));
+            }
         }
 
         @Override
