@@ -315,7 +315,8 @@ public interface Session extends AutoCloseable {
 
     /**
      * Deletes a graph and its results, which frees its name for reuse. A running graph is stopped first. Other graphs
-     * keep the results that they have already read. Deleting an unknown graph has no effect.
+     * keep the results that they have already read. Deleting an unknown graph has no effect. If tasks were still
+     * running at the graph's end, this waits for the workers' lease and their grace period, about 8 s by default.
      *
      * <p>Deleting skips the graph's cleanup tasks, so {@linkplain GraphHandle#cancel cancel} the graph first if they
      * must run. A new graph with the same name runs all its effects again, with new tokens.
