@@ -13,6 +13,7 @@ import io.akkord.core.supervisor.event.GraphEvent.ResultsRecomputed;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
 import io.akkord.core.supervisor.event.GraphEvent.TasksCompleted;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
+import io.akkord.core.supervisor.event.Timeline;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,8 @@ public final class GraphAudit {
         }
         boolean mendsFailed = outcome == GraphStatus.State.FAILED
                 && (audited.event() instanceof GraphEvent.CodeReplaced
+                        || (audited.event() instanceof GraphEvent.TimelineEntered entered
+                                && entered.firstTask() == Timeline.NO_MARK)
                         || audited.event() instanceof GraphEvent.WorkerLost);
         findings.require(
                 outcome == null || mendsFailed,

@@ -10,6 +10,7 @@ import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ public final class RunRecord {
             marks = TokenMarks.NONE;
             life = submitted.life();
             append();
-        } else if (event instanceof GraphEvent.TimelineEntered entered) {
+        } else if (event instanceof GraphEvent.TimelineEntered entered && entered.firstTask() != Timeline.NO_MARK) {
             marks = marks.with(entered.firstTask(), entered.mark());
         } else if (event instanceof GraphEvent.GraphExtended) {
             append();

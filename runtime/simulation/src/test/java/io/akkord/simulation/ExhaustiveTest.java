@@ -41,8 +41,6 @@ class ExhaustiveTest {
         all.remove(ToSupervisor.Candidates.class);
         // In the newest version, this report travels inside of another one.
         all.remove(ToSupervisor.Diverged.class);
-        // The simulated journal loses no commits. LostCommitsTest covers these messages.
-        all.removeAll(Set.of(ToWorker.OpenBranch.class, ToWorker.RecordedDigests.class));
 
         assertThat(occurred).isEqualTo(all);
     }

@@ -64,7 +64,6 @@ class SoakTest {
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
                         // A journal that loses its end breaks most invariants by design; LostCommitsTest covers it.
                         .filter(type -> type != GraphEvent.EventsLost.class)
-                        .filter(type -> type != GraphEvent.TimelineEntered.class)
                         // No simulated operator resets a workflow; WorkflowSweepsTest covers it.
                         .filter(type -> type != GraphEvent.WorkflowReset.class)
                         // No simulated graph has further runs; LongLifeSweepsTest covers them.

@@ -207,7 +207,7 @@ public sealed interface ToWorker
     /** The graph has other workers, so every failed try ends its attempt with {@link ToSupervisor.RetryWanted}. */
     record ReportRetries() implements ToWorker {}
 
-    /** Replaces {@link OpenGraph} if the journal may have lost commits. The receiver drops what it has of another branch. */
+    /** Replaces {@link OpenGraph} if the journal may have lost commits or the code was replaced. The receiver drops what it has of another branch. */
     record OpenBranch(OpenGraph open, long branch, TokenMarks marks) implements ToWorker {}
 
     /** Follows {@link OpenBranch}. A stored result of another branch may be read only if it has the digest that is given here. */

@@ -97,16 +97,29 @@ final class Epochs {
                 : Optional.of(entry(0, false, hasChanged()));
     }
 
+    /** Begins another branch, so that a late result of the former code cannot pass for one that the new code has recorded. */
+    void codeReplaced() {
+        if (recorder.supports(ClusterFeature.LOST_COMMITS)) {
+            Timeline before = state.timeline();
+            recorder.record(new GraphEvent.TimelineEntered(
+                    before.id(), newMark(), Timeline.NO_MARK, 0, before.hasLostWork(), before.loss()));
+        }
+    }
+
     /** The time makes the mark unique even if a loss has not changed the journal's timeline. */
-    private GraphEvent entry(int firstTask, boolean keepsBranch, boolean hasLostWork) {
-        Timeline before = state.timeline();
-        long mark = Sha256.prefix(new PackedWriter()
+    private long newMark() {
+        return Sha256.prefix(new PackedWriter()
                         .fixedLong(journal.id())
                         .fixedLong(startedMillis)
                         .unsigned(state.epoch())
                         .unsigned(state.eventNumber())
                         .toBytes())
                 >>> (Long.SIZE - MARK_BITS);
+    }
+
+    private GraphEvent entry(int firstTask, boolean keepsBranch, boolean hasLostWork) {
+        Timeline before = state.timeline();
+        long mark = newMark();
         // A loss that only a worker has reported is the one whose events may already be named.
         String loss = lost.filter(events -> events.last() > 0 || before.loss().isEmpty())
                 .map(GraphEvent.EventsLost::text)

@@ -171,6 +171,7 @@ public final class Interventions {
         epochs.begin();
         arrivals.loseAll();
         recorder.record(new GraphEvent.CodeReplaced(hash, by, wallMillis));
+        epochs.codeReplaced();
         handsOver = true;
         return Optional.empty();
     }

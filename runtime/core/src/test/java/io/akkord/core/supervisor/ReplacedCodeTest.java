@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.state.GraphState;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A worker that has run a graph's former code must drop the graph, also if it gets no further task of it. */
 class ReplacedCodeTest {
     private final SchedulerBench bench = new SchedulerBench();
 
-    @BeforeEach
-    void replaceTheCodeWhileATaskRuns() {
+    private void replaceTheCodeWhileATaskRuns() {
         GraphSegment plain = SchedulerBench.segment(0, new int[][] {{}}, new int[] {0}, TaskOptions.DEFAULT);
         ProgramCode sent = new ProgramCode("former", "", List.of());
         bench.submit(
@@ -35,6 +35,7 @@ class ReplacedCodeTest {
 
     @Test
     void itIsToldAsSoonAsItIsMetAgain() {
+        replaceTheCodeWhileATaskRuns();
         bench.join("b");
 
         bench.register("a", 1);
@@ -45,11 +46,29 @@ class ReplacedCodeTest {
 
     @Test
     void itIsToldIfTheGraphHasEndedMeanwhile() {
+        replaceTheCodeWhileATaskRuns();
         bench.scheduler.interventions().cancel("not needed", 0);
         bench.decide();
 
         bench.register("a", 1);
 
         assertThat(bench.instructions).contains(new Instruction.Send(0, new ToWorker.CloseGraph()));
+    }
+
+    @Test
+    void theNewCodeRunsInAnotherBranchWithTheSameTokens() {
+        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
+        replaceTheCodeWhileATaskRuns();
+        bench.join("b");
+
+        assertThat(bench.sent("b", ToWorker.OpenBranch.class)).singleElement().satisfies(open -> {
+            assertThat(open.branch()).isNotZero();
+            assertThat(open.marks().isEmpty()).isTrue();
+        });
+        assertThat(GraphState.fromSnapshot(bench.state.toSnapshot())
+                        .view()
+                        .timeline()
+                        .branch())
+                .isEqualTo(bench.view().timeline().branch());
     }
 }

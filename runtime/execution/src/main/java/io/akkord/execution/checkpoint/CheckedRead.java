@@ -35,7 +35,7 @@ record CheckedRead<T>(@Nullable T value, int digest, String problem) {
                 return damaged("its header is damaged or belongs to another task");
             }
             if (!isTrusted.test(header)) {
-                return damaged("it was computed in another timeline of the journal's database");
+                return damaged("it was computed by replaced code, or in another timeline of the journal's database");
             }
             long length = size - CheckpointHeader.LENGTH;
             if (header.length() != length) {

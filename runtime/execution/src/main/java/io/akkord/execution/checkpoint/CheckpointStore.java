@@ -187,7 +187,8 @@ public final class CheckpointStore {
     }
 
     /**
-     * The branch of its graph in which an attempt runs. Each possible loss of commits begins another one.
+     * The branch of its graph in which an attempt runs. Each possible loss of commits and each replacement of
+     * its code begins another one.
      *
      * @param requireCurrent throws if the attempt is outdated, so that it replaces nothing of a later branch
      */

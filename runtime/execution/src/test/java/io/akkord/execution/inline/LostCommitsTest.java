@@ -14,6 +14,8 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.Update;
 import io.akkord.api.internal.Updates;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -336,6 +338,57 @@ class LostCommitsTest {
             }
             assertThat(graph.await()).isEqualTo(LARGE);
         }
+    }
+
+    @Test
+    void aTaskDoesNotReadALateResultOfReplacedCode() {
+        Failover failover = new Failover(1, 0, 0);
+        InlineCluster cluster = failover.cluster;
+        try (InlineSession session = new InlineSession(cluster)) {
+            Task<String> text = Task.call(String::repeat, "a", LARGE).checkpointed();
+            GraphHandle<Integer> graph = session.submit(
+                    "text",
+                    Task.combine(
+                            LostCommitsTest::lengthAfterSignals,
+                            text,
+                            Task.literal(0),
+                            Task.awaiting("second", String.class)));
+            cluster.advance(Duration.ofSeconds(1));
+            beginBranchOfNewCode(failover);
+            overwrite(failover, "former code", 0);
+            session.signal("text", "second", "");
+
+            assertThat(graph.await()).isEqualTo(LARGE);
+        }
+    }
+
+    @Test
+    void aClientDoesNotGetALateResultOfReplacedCode() {
+        Failover failover = new Failover(1, 0, 0);
+        try (InlineSession session = new InlineSession(failover.cluster)) {
+            Task<String> text =
+                    Task.call(String::repeat, "a", LARGE).checkpointed().withKey("stored");
+            GraphHandle<String> graph =
+                    session.submit("text", Task.combine(String::concat, text, Task.awaiting("end", String.class)));
+            failover.cluster.advance(Duration.ofSeconds(1));
+            beginBranchOfNewCode(failover);
+            overwrite(failover, "former code", 0);
+
+            assertThatThrownBy(() -> Results.await(graph.result("stored"))).hasMessageContaining("replaced code");
+        }
+    }
+
+    /** An inline cluster gets no uploaded code, so this appends the event that follows a replacement. */
+    private static void beginBranchOfNewCode(Failover failover) {
+        InlineCluster cluster = failover.cluster;
+        cluster.workerNames().forEach(cluster::crashWorker);
+        cluster.loop.locked(() -> {
+            cluster.crashCoordinator();
+            GraphEvent entered = new GraphEvent.TimelineEntered(0, 7, Timeline.NO_MARK, 0, false, "");
+            cluster.journal.append(
+                    new GraphId("text"), List.of(cluster.codecs.events().encode(entered)));
+            cluster.restart();
+        });
     }
 
     private static void overwrite(Failover failover, String value, long branch) {

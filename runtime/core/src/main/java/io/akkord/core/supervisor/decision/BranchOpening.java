@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The first messages on a link of a graph whose journal may have lost commits.
+ * The first messages on a link of a graph whose journal may have lost commits, or whose code was replaced.
  *
  * @param recorded the results that were stored before this supervisor's first link. All later ones are of its own branch.
  */

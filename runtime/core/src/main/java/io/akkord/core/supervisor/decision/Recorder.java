@@ -138,7 +138,7 @@ public final class Recorder {
             ToWorker.OpenGraph open = new ToWorker.OpenGraph(
                     session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life());
             Timeline timeline = state.timeline();
-            if (timeline.isFirst()) {
+            if (!timeline.hasBranched()) {
                 instruct(new Instruction.Send(session.worker, open));
             } else {
                 branchOpening()

@@ -53,11 +53,12 @@ public sealed interface GraphEvent {
     }
 
     /**
-     * The graph begins or goes on in a journal that may have lost commits.
+     * The graph begins or goes on in a journal that may have lost commits, or its code has been replaced.
      *
      * @param timeline the journal's id for the time since its last possible loss
      * @param branch a worker drops what it has of another branch of the graph
-     * @param firstTask the tokens of this task and of all later ones contain the mark
+     * @param firstTask the tokens of this task and of all later ones contain the mark; {@link Timeline#NO_MARK} if
+     *     no token changes
      * @param hasLostWork whether workers and the store may have work of lost commits, which is discarded before the next dispatch
      * @param loss describes the latest known loss, or is empty
      */

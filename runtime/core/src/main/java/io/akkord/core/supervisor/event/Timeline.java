@@ -5,21 +5,28 @@ import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.Arrays;
 
-/** What a graph has recorded about losses of its journal. See {@link GraphEvent.TimelineEntered} for the components. */
+/** What a graph has recorded about losses of its journal, and its present branch. See {@link GraphEvent.TimelineEntered} for the components. */
 public record Timeline(long id, long branch, TokenMarks marks, boolean hasLostWork, String loss) {
 
     public static final Timeline FIRST = new Timeline(0, 0, TokenMarks.NONE, false, "");
+
+    public static final int NO_MARK = -1;
 
     /** Whether the graph has never seen a journal that may have lost commits. */
     public boolean isFirst() {
         return marks.isEmpty();
     }
 
+    /** Whether there is anything to tell workers or to keep in a snapshot. */
+    public boolean hasBranched() {
+        return !isFirst() || branch != 0;
+    }
+
     public Timeline after(GraphEvent.TimelineEntered event) {
         return new Timeline(
                 event.timeline(),
                 event.branch(),
-                marks.with(event.firstTask(), event.mark()),
+                event.firstTask() == NO_MARK ? marks : marks.with(event.firstTask(), event.mark()),
                 event.hasLostWork(),
                 event.loss());
     }

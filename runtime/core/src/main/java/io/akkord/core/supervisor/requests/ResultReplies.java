@@ -59,7 +59,8 @@ public final class ResultReplies {
         if (result instanceof TaskResult.InJournal journal) {
             given.set(journal.task(), scheduler.results().isOutput(journal.task()));
             read(key, journal.task(), journal.eventNumber(), client);
-        } else if (result instanceof TaskResult.InCheckpoint stored && mayHaveLostCommits()) {
+        } else if (result instanceof TaskResult.InCheckpoint stored
+                && (mayHaveLostCommits() || graph.state().timeline().branch() != 0)) {
             check(key, stored, client);
         } else {
             graph.host().reply(client, reply(scheduler.results().shown(key), result));
@@ -71,7 +72,7 @@ public final class ResultReplies {
         return graph.host().timeline().id() != 0;
     }
 
-    /** A directory or bucket does not go back in time with the journal. */
+    /** A directory or bucket neither goes back in time with the journal nor refuses a late result of replaced code. */
     private void check(String key, TaskResult.InCheckpoint stored, Recipient<ClientReply> client) {
         SupervisorHost host = graph.host();
         int digest = scheduler.results().digest(stored.task());
@@ -96,7 +97,7 @@ public final class ResultReplies {
 
     private ClientReply replaced(String key) {
         return new ClientReply.Damaged("the stored result of " + key + " is not the one that graph " + id
-                + " has recorded, and may be the work of commits that were lost in a database failover;"
+                + " has recorded, and may be the work of replaced code or of commits that were lost in a database failover;"
                 + " restore its file from a backup, or compute it again under another name");
     }
 

@@ -61,10 +61,10 @@ final class SnapshotTail {
             out.unsigned(truth.version).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
             truth.schedule.writeRestTo(out);
             truth.calls().writeResetsTo(out);
-            if (truth.inheritance.hasEarlierRuns() || !truth.timeline.isFirst()) {
+            if (truth.inheritance.hasEarlierRuns() || truth.timeline.hasBranched()) {
                 truth.inheritance.writeTo(out);
             }
-            if (!truth.timeline.isFirst()) {
+            if (truth.timeline.hasBranched()) {
                 truth.timeline.writeTo(out);
             }
         }
