@@ -1,6 +1,7 @@
 package io.akkord.core.name;
 
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
 import java.util.stream.IntStream;
 
 /** Attempts of a graph that has ended which nobody waits for, and which may still store a result. */
@@ -11,8 +12,14 @@ public final class Stragglers {
     /** Whether an attempt was given up or overtaken before it had reported its end. */
     public static boolean mayExist(GraphView state) {
         return mayHoldGraph(state)
-                || state.hasHalted()
+                || (state.hasHalted() && hasUnrecordedAttempt(state.tasks()))
                 || (state.isSubmitted() && state.options().speculation() > 0);
+    }
+
+    /** A task that was never dispatched has no attempt, such as the timer that lost a race. */
+    private static boolean hasUnrecordedAttempt(TaskTable tasks) {
+        return IntStream.range(0, tasks.count())
+                .anyMatch(task -> tasks.attempt(task) > (tasks.isRecorded(task) ? 1 : 0));
     }
 
     /** Whether a worker may not have heard that the graph has ended, and so still knows its epoch. */
