@@ -3,7 +3,6 @@ package io.akkord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -14,7 +13,10 @@ import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
+import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.code.ProgramFiles;
+import io.akkord.persistence.manage.UnusedCode;
+import io.akkord.persistence.replay.GraphJournal;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -23,10 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -217,28 +221,68 @@ class DeploysTest {
         });
     }
 
-    @Test
-    @SuppressWarnings("unchecked") // the source says so
-    void aGraphWhoseCodeWasSentCanBeGivenAnotherVersion() throws Exception {
-        Config settings = ConfigFactory.parseMap(
+    private AkkordNode startForSentCode() {
+        return AkkordNode.start(ConfigFactory.parseMap(
                         Map.of("akkord.directory", directory.resolve("data").toString()))
-                .withFallback(ConfigFactory.load());
-        try (AkkordNode node = AkkordNode.start(settings)) {
-            BiConsumer<ClassLoader, String> send = (version, name) -> {
-                try {
-                    ((BiConsumer<String, String>)
-                                    version.loadClass("Sender").getConstructor().newInstance())
-                            .accept(node.address().toString(), name);
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalStateException(e);
-                }
-            };
-            send.accept(compile(1), "submit");
+                .withFallback(ConfigFactory.load()));
+    }
+
+    @SuppressWarnings("unchecked") // the source says so
+    private static void send(AkkordNode node, ClassLoader version, String what) throws ReflectiveOperationException {
+        ((BiConsumer<String, String>)
+                        version.loadClass("Sender").getConstructor().newInstance())
+                .accept(node.address().toString(), what);
+    }
+
+    @Test
+    void codeIsPrunedOnlyIfNeitherAGraphNorAProgramHasUsedItSinceItWasMarked() throws Exception {
+        Duration day = Duration.ofDays(1);
+        Path data = directory.resolve("data");
+        UnusedCode code = new UnusedCode(StoreLocation.of(data.resolve("checkpoints")), Optional.empty());
+        ClassLoader first = compile(1);
+        ClassLoader second = compile(2);
+        try (AkkordNode node = startForSentCode()) {
+            Supplier<GraphJournal> journal =
+                    () -> GraphJournal.of(node.access().admin().journal());
+            send(node, first, "submit");
+            send(node, second, "replace");
+            List<String> former = code.prune(journal, day, 0, false).marked();
+            assertThat(former).isNotEmpty();
+            assertThat(code.prune(journal, day, day.toMillis() - 1, false).deleted())
+                    .isEmpty();
+
+            send(node, first, "replace");
+            send(node, second, "replace");
+            assertThat(code.prune(journal, day, day.toMillis(), false).deleted())
+                    .isEmpty();
+
+            CommandRun run = CommandRun.of(
+                    ClusterClient::connect,
+                    "journal",
+                    "prune-code",
+                    "--directory",
+                    data.toString(),
+                    "--cluster",
+                    node.address().toString());
+            assertThat(run.out().lines()).as(run.err()).containsExactlyInAnyOrderElementsOf(former);
+            assertThat(code.prune(journal, day, 0, true).marked()).isEmpty();
+            assertThat(data.resolve("checkpoints").resolve(".unused-code")).isEmptyDirectory();
+
+            send(node, first, "replace");
+            node.akkord().signal("sent", "go", true);
+            assertThat(node.akkord().attach("sent", String.class).await()).isEqualTo("old, once old?");
+        }
+    }
+
+    @Test
+    void aGraphWhoseCodeWasSentCanBeGivenAnotherVersion() throws Exception {
+        try (AkkordNode node = startForSentCode()) {
+            send(node, compile(1), "submit");
             GraphHandle<String> graph = node.akkord().attach("sent", String.class);
             assertThat(Results.await(graph.result("before"))).isEqualTo("old");
             assertThatThrownBy(() -> Results.await(graph.replaceCode("ada"))).hasMessageContaining("sends no code");
 
-            send.accept(compile(2), "replace");
+            send(node, compile(2), "replace");
             node.akkord().signal("sent", "go", true);
 
             Results.await(graph.acceptChanged(Map.ofEntries(advisedSuccessor(graph)), "ada"));

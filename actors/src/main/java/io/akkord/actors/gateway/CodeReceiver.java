@@ -15,6 +15,7 @@ import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreMarker;
 import io.akkord.execution.checkpoint.StoreRows;
+import io.akkord.execution.checkpoint.SupportFiles;
 import io.akkord.execution.code.SharedCode;
 import java.io.IOException;
 import java.util.List;
@@ -52,11 +53,15 @@ public final class CodeReceiver {
     private Behavior<GatewayCommand> receive() {
         return Behaviors.receive(GatewayCommand.class)
                 .onMessage(
-                        GatewayCommand.OfferCode.class,
-                        offer -> answer(
-                                offer.replyTo(), () -> new ClientReply.CodeWanted(store.lacking(offer.hashes()))))
+                        GatewayCommand.OfferCode.class, offer -> answer(offer.replyTo(), () -> wanted(offer.hashes())))
                 .onMessage(GatewayCommand.StoreCode.class, sent -> answer(sent.replyTo(), () -> take(sent.part())))
                 .build();
+    }
+
+    /** The marks go first, so that a file which is reported as present is not pruned. */
+    private ClientReply wanted(List<String> hashes) throws IOException {
+        new SupportFiles(place).markUsed(hashes);
+        return new ClientReply.CodeWanted(store.lacking(hashes));
     }
 
     private ClientReply take(CodePart part) throws IOException {

@@ -53,8 +53,8 @@ public final class Housekeeping {
     private final Optional<Path> snapshots;
     private final StoreLocation checkpoints;
 
-    /** The graphs that must still recognize a repeated delivery from the outbox. */
-    private final Supplier<Set<String>> awaitingDelivery;
+    /** Has the outbox, whose graphs must still recognize a repeated delivery. */
+    private final Optional<PostgresAccess> database;
 
     private Housekeeping(
             Supplier<GraphJournal> open,
@@ -62,8 +62,8 @@ public final class Housekeeping {
             StoredVersion version,
             Optional<Path> snapshots,
             StoreLocation checkpoints,
-            Supplier<Set<String>> awaitingDelivery) {
-        this.awaitingDelivery = awaitingDelivery;
+            Optional<PostgresAccess> database) {
+        this.database = database;
         this.open = open;
         this.edits = edits;
         this.version = version;
@@ -79,7 +79,7 @@ public final class Housekeeping {
                 new LevelDbVersion(journal),
                 Optional.of(snapshots),
                 checkpoints,
-                Set::of);
+                Optional.empty());
     }
 
     /** Of a database, which has the snapshots too. */
@@ -90,7 +90,7 @@ public final class Housekeeping {
                 new PostgresSchema(database),
                 Optional.empty(),
                 checkpoints,
-                () -> OutboxTable.pendingGraphs(database));
+                Optional.of(database));
     }
 
     /**
@@ -129,7 +129,7 @@ public final class Housekeeping {
 
     private Plan plan(GraphJournal histories, RetentionPolicy policy, long nowMillis) {
         GraphCensus census = GraphCensus.of(histories);
-        Set<String> pending = awaitingDelivery.get();
+        Set<String> pending = database.map(OutboxTable::pendingGraphs).orElse(Set.of());
         List<String> expired = census.expired(policy, nowMillis).stream()
                 .filter(graph -> !pending.contains(graph))
                 .toList();
@@ -201,14 +201,8 @@ public final class Housekeeping {
                             edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), names, nowMillis)));
             change(edit, plan, nowMillis);
             deleteSnapshots(plan);
-            StoreRows.of(checkpoints).ifPresent(this::deleteUnused);
+            StoreRows.of(checkpoints).ifPresent(rows -> new UnusedRows(rows, open, database).delete());
             return plan;
-        }
-    }
-
-    private void deleteUnused(StoreRows rows) {
-        try (GraphJournal remaining = open.get()) {
-            new UnusedRows(rows, remaining).delete();
         }
     }
 

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,16 +119,39 @@ public record OutboxTable(IndexTables tables) {
 
     /** Returns the names of the graphs with pending rows. The schema of an older release has none. */
     public static Set<String> pendingGraphs(PostgresAccess database) {
+        return ask(
+                database,
+                (table, connection) -> table.tables.query(
+                        connection,
+                        "SELECT DISTINCT graph_key FROM %s.outbox WHERE NOT refused",
+                        row -> GraphId.ofKey(row.getString(1)).value()));
+    }
+
+    /** Returns the hashes of the uploaded programs that requests need. A refused one counts, because it can be retried. */
+    public static Set<String> programs(PostgresAccess database) {
+        return ask(database, (table, connection) -> {
+            List<String> programs = new ArrayList<>();
+            for (Optional<OutboxRow> row = table.lastBelow(connection, Long.MAX_VALUE);
+                    row.isPresent();
+                    row = table.lastBelow(connection, row.get().id())) {
+                row.get().program().ifPresent(programs::add);
+            }
+            return programs;
+        });
+    }
+
+    private interface Question {
+        List<String> ask(OutboxTable table, Connection connection) throws SQLException;
+    }
+
+    /** A schema of an earlier release has no outbox. */
+    private static Set<String> ask(PostgresAccess database, Question question) {
         IndexTables tables = new IndexTables(database.schema());
         try (Connection connection = database.connectPatiently("akkord journal")) {
-            if (!tables.query(connection, "SELECT to_regclass('%s.outbox') IS NOT NULL", row -> row.getBoolean(1))
-                    .get(0)) {
-                return Set.of();
-            }
-            return Set.copyOf(tables.query(
-                    connection,
-                    "SELECT DISTINCT graph_key FROM %s.outbox WHERE NOT refused",
-                    row -> GraphId.ofKey(row.getString(1)).value()));
+            boolean exists = tables.query(
+                            connection, "SELECT to_regclass('%s.outbox') IS NOT NULL", row -> row.getBoolean(1))
+                    .get(0);
+            return exists ? Set.copyOf(question.ask(new OutboxTable(tables), connection)) : Set.of();
         } catch (SQLException e) {
             throw PostgresProblems.explain(database, e);
         }

@@ -1,5 +1,7 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.api.GraphId;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.storage.Storage;
 import java.io.ByteArrayInputStream;
@@ -10,7 +12,13 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -19,6 +27,11 @@ import java.util.zip.CheckedOutputStream;
  * change, and are named by their paths relative to the store.
  */
 public record SupportFiles(StoreLocation checkpoints) {
+
+    /** A mark is named by the hash of a file of code and the time since which that is unused. */
+    private static final String MARKS = ".unused-code";
+
+    private static final Pattern MARK = Pattern.compile("([0-9a-f]{64})-(\\d{1,18})");
 
     /** Gives a file in parts of {@link StateFiles#PART_BYTES}. */
     public interface Parts {
@@ -138,6 +151,60 @@ public record SupportFiles(StoreLocation checkpoints) {
         } catch (NoSuchFileException deleted) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the hashes of the files of code. */
+    public List<String> code() throws IOException {
+        return files().names(ProgramCode.FOLDER).stream()
+                .filter(name -> CodeFiles.isPath(CodeFiles.pathOf(name)))
+                .toList();
+    }
+
+    /** Returns the time of the latest mark of each file of code that has one. */
+    public Map<String, Long> unusedSince() throws IOException {
+        return marks().stream()
+                .collect(Collectors.toMap(mark -> mark.group(1), mark -> Long.valueOf(mark.group(2)), Long::max));
+    }
+
+    private List<Matcher> marks() throws IOException {
+        return files().names(MARKS).stream()
+                .map(MARK::matcher)
+                .filter(Matcher::matches)
+                .toList();
+    }
+
+    public void markUnused(String hash, long nowMillis) throws IOException {
+        ResultBytes none = ResultBytes.of(new byte[0]);
+        files().write(
+                        markOf(hash, nowMillis),
+                        new ResultFiles.Draft(CheckpointHeader.of(new GraphId("code"), 0, none), none, () -> {}),
+                        true);
+    }
+
+    /** Removes the marks of these files of code. */
+    public void markUsed(Collection<String> hashes) throws IOException {
+        for (Matcher mark : marks()) {
+            if (hashes.contains(mark.group(1))) {
+                files().delete(MARKS + "/" + mark.group());
+            }
+        }
+    }
+
+    /** Deletes a file of code, unless its mark has been removed meanwhile. */
+    public boolean deleteIfStillMarked(String hash, long sinceMillis) throws IOException {
+        boolean isMarked = files().has(markOf(hash, sinceMillis));
+        if (isMarked) {
+            files().delete(CodeFiles.pathOf(hash));
+        }
+        return isMarked;
+    }
+
+    private static String markOf(String hash, long millis) {
+        return MARKS + "/" + hash + "-" + millis;
+    }
+
+    private ResultFiles files() {
+        return new TieredResults(checkpoints, ResultFiles.of(checkpoints), "");
     }
 
     private String urlOf(String path) throws IOException {

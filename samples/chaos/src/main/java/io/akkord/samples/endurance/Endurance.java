@@ -150,6 +150,7 @@ final class Endurance {
                 watched("queries", 5, () -> answers.add(analyst.query())),
                 watched("deploys", 100, () -> analyst.deploy(directory.resolve("releases"))),
                 watched("backups", 70, backups::rotate),
+                watched("prunings", 150, site::pruneCode),
                 every("sales", 1, () -> data.sell(SALES_PER_SECOND)),
                 every(
                         "listings",

@@ -71,6 +71,10 @@ final class Site implements AutoCloseable {
         return DiskBytes.of(store.directoryOf(checkpoints));
     }
 
+    void pruneCode() throws IOException, InterruptedException {
+        run(List.of("journal", "prune-code", "--unused-for", "1m", "--conf", conf.toString()));
+    }
+
     /** Fills the empty database and bucket from a backup, with the commands of the manual. */
     void restore(Path backup) throws IOException, InterruptedException {
         run(List.of("journal", "create-schema", "--conf", conf.toString()));

@@ -18,21 +18,25 @@ import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
 import io.akkord.execution.rows.FileRows;
+import io.akkord.persistence.manage.UnusedCode;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.results.PostgresRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,5 +190,21 @@ class PostgresRowsTest {
         assertThat(code("b").lacking(List.of(hash))).isEmpty();
         assertThat(directory.resolve("copy.jar")).hasBinaryContent(SMALL);
         assertThat(new CodeFiles(place("b", false)).read(hash, 0)).contains(SMALL);
+    }
+
+    @Test
+    void unusedCodeInTheDatabaseIsMarkedAndThenDeleted() throws Exception {
+        String hash =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(SMALL));
+        code("a").take(new CodePart(hash, 1, 0, true, SMALL));
+        UnusedCode unused = new UnusedCode(place("b", false), Optional.of(journal));
+        Supplier<GraphJournal> histories = () -> GraphJournal.open(journal);
+
+        assertThat(unused.prune(histories, Duration.ofMillis(5), 0, false).marked())
+                .containsExactly(hash);
+        assertThat(unused.prune(histories, Duration.ofMillis(5), 5, false).deleted())
+                .containsExactly(hash);
+
+        assertThat(code("a").lacking(List.of(hash))).containsExactly(hash);
     }
 }

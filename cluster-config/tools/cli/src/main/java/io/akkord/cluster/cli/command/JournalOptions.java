@@ -84,7 +84,7 @@ public final class JournalOptions {
     }
 
     /** Whether a directory or a coordinator's settings are given. */
-    boolean namesJournal() {
+    public boolean namesJournal() {
         return directory != null || conf != null || !profiles.isEmpty();
     }
 

@@ -36,6 +36,7 @@ public final class JournalCommand implements Runnable {
                 .add("export", () -> new JournalExportCommand(context))
                 .add("import", () -> new JournalImportCommand(context))
                 .add("prune", () -> new JournalPruneCommand(context))
+                .add("prune-code", () -> new JournalPruneCodeCommand(context))
                 .add("compact", () -> new JournalCompactCommand(context))
                 .add("repair", () -> new JournalRepairCommand(context))
                 .add("outbox", () -> new JournalOutboxCommand(context))
