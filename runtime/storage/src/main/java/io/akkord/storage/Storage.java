@@ -6,6 +6,7 @@ import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.LocalAccess;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.OutageWaits;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.store.Variables;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes files by path or URL, on local disks, in object stores and on HDFS, and reads files from web
@@ -43,6 +45,7 @@ public final class Storage {
     private static final System.Logger LOG = System.getLogger(Storage.class.getName());
 
     private final Guard guard;
+    private final @Nullable OutageWaits waits;
 
     /** Supplies the bytes of a file that is being written. */
     @FunctionalInterface
@@ -64,13 +67,14 @@ public final class Storage {
         }
     }
 
-    private Storage(Guard guard) {
+    private Storage(Guard guard, @Nullable OutageWaits waits) {
         this.guard = guard;
+        this.waits = waits;
     }
 
     /**
      * Returns an instance for use in tasks, restricted to the locations in the worker's {@code akkord.files.allow}
-     * setting.
+     * setting. It waits while a bucket or HDFS is unreachable, until the task is interrupted.
      */
     public static Storage guarded() {
         return allowing(TaskEnvironment.current().allowedFiles());
@@ -81,12 +85,15 @@ public final class Storage {
      * unrestricted if the worker's {@code akkord.files.allow} is empty. The worker logs one warning in that case.
      */
     public static Storage guardedUnlessLocal(String url) {
-        return Location.of(url).isLocal() ? new Storage(LocalAccess.guard()) : guarded();
+        return Location.of(url).isLocal() ? new Storage(LocalAccess.guard(), null) : guarded();
     }
 
-    /** Returns an instance that ignores {@code akkord.files.allow} and can access everything that this process can. */
+    /**
+     * Returns an instance that ignores {@code akkord.files.allow} and can access everything that this process can. It
+     * retries an unreachable server only for a limited time, even in a task.
+     */
     public static Storage unguarded() {
-        return allowing(List.of("*"));
+        return new Storage(new Guard(List.of("*")), null);
     }
 
     /**
@@ -94,7 +101,7 @@ public final class Storage {
      * targets of symbolic links and redirects.
      */
     public static Storage allowing(List<String> folders) {
-        return new Storage(new Guard(folders));
+        return new Storage(new Guard(folders), OutageWaits.ofThisThread());
     }
 
     /**
@@ -355,7 +362,7 @@ public final class Storage {
     }
 
     Store store(Location location) throws IOException {
-        return Stores.of(location, guard, Variables.OF_PROCESS);
+        return Stores.of(location, guard, Variables.OF_PROCESS, waits);
     }
 
     TableFormats tableFormats(Location location) throws IOException {

@@ -10,6 +10,7 @@ import io.akkord.storage.hdfs.WebHdfs;
 import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.OutageWaits;
 import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.store.Variables;
@@ -17,6 +18,7 @@ import io.akkord.storage.web.WebStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 
 /** Which store a scheme means. Variables are read each time, so that new credentials count at once. */
 final class Stores {
@@ -28,14 +30,14 @@ final class Stores {
 
     private Stores() {}
 
-    static Store of(Location location, Guard guard, Variables variables) throws IOException {
+    static Store of(Location location, Guard guard, Variables variables, @Nullable OutageWaits waits) throws IOException {
         String bucket = location.authority();
         return switch (location.scheme()) {
             case "file" -> new LocalStore();
-            case "s3" -> BucketStore.of(S3.service(bucket, variables), variables);
-            case "gs" -> BucketStore.of(Google.service(bucket, variables), variables);
-            case "az" -> BucketStore.of(Azure.service(bucket, variables), variables);
-            case "hdfs", "webhdfs", "swebhdfs" -> new HdfsStore(hdfs(location, variables), Retries.of(variables));
+            case "s3" -> BucketStore.of(S3.service(bucket, variables), variables, waits);
+            case "gs" -> BucketStore.of(Google.service(bucket, variables), variables, waits);
+            case "az" -> BucketStore.of(Azure.service(bucket, variables), variables, waits);
+            case "hdfs", "webhdfs", "swebhdfs" -> new HdfsStore(hdfs(location, variables), Retries.of(variables, location.scheme() + "://" + bucket, waits));
             case "http", "https" -> new WebStore(guard, Retries.of(variables), variables.timeout());
             default -> throw new IllegalArgumentException(location + ": there is no store for " + location.scheme()
                     + ":; use a path, or file:, s3:, gs:, az:, hdfs:, webhdfs:, swebhdfs:, http: or https:");

@@ -5,9 +5,11 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /** Ids for the graphs of one session: the user's name, or one that no other submission has anywhere. */
-final class GraphNames {
+public final class GraphNames {
+    private static final Pattern GENERATED = Pattern.compile("~?(g|open)-[0-9a-z]{1,13}-\\d+");
 
     private final LongSupplier random;
     private final String session;
@@ -24,6 +26,11 @@ final class GraphNames {
      */
     long life(GraphId id) {
         return id.value().contains(session) ? 0 : random.getAsLong();
+    }
+
+    /** Whether an id has the form that a session gives to a graph without a name. */
+    public static boolean isGenerated(String id) {
+        return GENERATED.matcher(id).matches();
     }
 
     GraphId of(GraphOptions options, String prefix) {

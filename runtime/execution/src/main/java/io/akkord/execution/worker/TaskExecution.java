@@ -9,6 +9,7 @@ import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
+import io.akkord.storage.store.OutageWaits;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,10 @@ public final class TaskExecution {
         CommitBarrier barrier =
                 CommitBarrier.bind(() -> worker.awaitCommit(carrier.row().graphId()));
         TaskEnvironment.Binding given = environment.bind(blobs);
+        OutageWaits before = OutageWaits.ofThisThread();
+        OutageWaits.bind(new FileServerWaits(worker, carrier));
         return () -> {
+            OutageWaits.bind(before);
             given.close();
             barrier.close();
             session.close();

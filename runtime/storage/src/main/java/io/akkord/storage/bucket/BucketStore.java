@@ -5,6 +5,7 @@ import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.OutageWaits;
 import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Spool;
 import io.akkord.storage.store.Store;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A bucket. A folder is what the keys below it begin with; a version is an ETag. */
 public final class BucketStore implements FlatStore {
@@ -44,9 +46,9 @@ public final class BucketStore implements FlatStore {
         this.retries = retries;
     }
 
-    public static Store of(Service service, Variables variables) throws IOException {
+    public static Store of(Service service, Variables variables, @Nullable OutageWaits waits) throws IOException {
         try {
-            return new BucketStore(new Bucket(service, variables.timeout()), Retries.of(variables));
+            return new BucketStore(new Bucket(service, variables.timeout()), Retries.of(variables, service.server(), waits));
         } catch (LinkageError e) {
             throw new IOException("Buckets need Apache OpenDAL. " + NativeArtifact.OPENDAL.explain(e), e);
         }

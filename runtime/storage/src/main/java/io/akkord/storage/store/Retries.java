@@ -5,13 +5,26 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
-/** Repeats what is {@link Unavailable}, with growing pauses, for a time that begins at the first failure. */
-public record Retries(Duration patience) {
+/**
+ * Repeats what is {@link Unavailable}, with growing pauses, for a time that begins at the first failure. A task that may wait
+ * goes on without a limit.
+ *
+ * @param server identifies the server among those that have answered this process
+ */
+public record Retries(Duration patience, String server, @Nullable OutageWaits waits) {
     private static final String PATIENCE = "AKKORD_STORAGE_RETRY_SECONDS";
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 3_000;
+
+    /** A shorter outage is not reported. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
+    private static final Set<String> ANSWERED = ConcurrentHashMap.newKeySet();
 
     /** What does no harm if it is done twice. */
     public interface Call<T> {
@@ -23,8 +36,20 @@ public record Retries(Duration patience) {
         void run() throws IOException;
     }
 
+    public Retries(Duration patience) {
+        this(patience, "", null);
+    }
+
     public static Retries of(Variables variables) {
-        return new Retries(Duration.ofSeconds(variables.number(PATIENCE, 60)));
+        return of(variables, "", null);
+    }
+
+    /** A limit that the user has set also applies to tasks. */
+    public static Retries of(Variables variables, String server, @Nullable OutageWaits waits) {
+        return new Retries(
+                Duration.ofSeconds(variables.number(PATIENCE, 60)),
+                server,
+                variables.first(PATIENCE).isPresent() ? null : waits);
     }
 
     /** Repeats a request that changes nothing. Each try is one of the {@link AccessPoints}. */
@@ -47,11 +72,15 @@ public record Retries(Duration patience) {
         Duration paused = Duration.ZERO;
         for (int tries = 1; ; tries++) {
             try {
-                return call.call();
+                return answered(call.call());
             } catch (Unavailable e) {
                 firstFailure = tries == 1 ? System.nanoTime() : firstFailure;
                 // Pauses on a virtual clock take no real time, whereas requests that time out take only real time.
-                if (Math.max(paused.toNanos(), System.nanoTime() - firstFailure) >= patience.toNanos()) {
+                long nanos = Math.max(paused.toNanos(), System.nanoTime() - firstFailure);
+                if (waits != null && nanos >= QUIET.toNanos() && isWaitedFor(waits, e)) {
+                    return answered(waits.repeat(about, call));
+                }
+                if (nanos >= patience.toNanos()) {
                     throw new FileSystemException(
                             about.toString(),
                             null,
@@ -61,6 +90,18 @@ public record Retries(Duration patience) {
                 paused = paused.plus(pause(about, tries));
             }
         }
+    }
+
+    private <T> T answered(T answer) {
+        ANSWERED.add(server);
+        return answer;
+    }
+
+    /** A host name that has never been found is taken for a mistyped one. */
+    private boolean isWaitedFor(OutageWaits task, Unavailable failure) {
+        boolean hasAnswered = ANSWERED.contains(server);
+        return (hasAnswered || !String.valueOf(failure.getMessage()).contains("dns error"))
+                && task.waitsFor(hasAnswered);
     }
 
     /** Keeps the flag of the thread. */

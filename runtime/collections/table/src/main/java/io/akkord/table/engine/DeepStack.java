@@ -3,6 +3,7 @@ package io.akkord.table.engine;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
+import io.akkord.storage.store.OutageWaits;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -46,8 +47,10 @@ public final class DeepStack {
         TaskEnvironment environment = TaskEnvironment.current();
         Holds holds = TaskEnvironment.holds();
         Runnable bindCodec = Codecs.bindingOfThisThread();
+        OutageWaits waits = OutageWaits.ofThisThread();
         FutureTask<T> result = new FutureTask<>(() -> {
             bindCodec.run();
+            OutageWaits.bind(waits);
             try (TaskEnvironment.Binding bound = environment.bind(holds)) {
                 return work.run();
             } catch (StackOverflowError e) {
