@@ -1152,6 +1152,7 @@
                 <exclude>io/akkord/learn/search/SearchState.java</exclude>
                 <exclude>io/akkord/learn/tree/LightGbmFile.java</exclude>
                 <exclude>io/akkord/storage/CommitState.java</exclude>
+                <exclude>io/akkord/storage/FileVersions.java</exclude>
                 <exclude>io/akkord/storage/Listing.java</exclude>
                 <exclude>io/akkord/storage/TableFormats.java</exclude>
               </sourceFileExcludes>

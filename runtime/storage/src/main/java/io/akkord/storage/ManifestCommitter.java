@@ -205,7 +205,9 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 && manifest != null
                 && manifest.id().equals(output.id())
                 && manifest.doomed().isEmpty()) {
-            store.write(Manifest.seal(marker, manifest.parts()), out -> {}, true);
+            Location seal = Manifest.seal(marker, manifest.parts());
+            store.write(seal, out -> {}, true);
+            store.probeConditions(seal);
         }
     }
 

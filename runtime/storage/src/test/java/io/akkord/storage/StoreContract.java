@@ -39,6 +39,20 @@ abstract class StoreContract {
     }
 
     @Test
+    void aFileIsReplacedOnlyInTheVersionThatWasSeen() throws IOException {
+        String url = root + "/a";
+        for (byte[] bytes : List.of(new byte[1], new byte[2], LARGE)) {
+            String seen = FileVersions.of(storage, url);
+
+            assertThat(FileVersions.replace(storage, url, seen, Content.of(bytes)))
+                    .isTrue();
+            assertThat(FileVersions.replace(storage, url, seen, Content.of(new byte[3])))
+                    .isFalse();
+            assertThat(storage.stat(url).size()).isEqualTo(bytes.length);
+        }
+    }
+
+    @Test
     void anyRangeHasTheBytesThatWereWritten() throws IOException {
         storage.write(root + "/a/large", Content.of(LARGE));
         StoredFile file = storage.stat(root + "/a/large");

@@ -3,6 +3,7 @@ package io.akkord.table;
 import io.akkord.api.GraphId;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.query.KeptPartitions;
+import io.akkord.table.query.Origin;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
@@ -30,19 +31,21 @@ import java.util.stream.Stream;
 public final class CachedTable extends Table implements AutoCloseable {
     private final List<GraphId> graphs;
 
-    private CachedTable(KeptPartitions<Partition> stored, TableFacts facts, Stream<String> others) {
-        super(stored.runner().unnamed(), new Relation.Computed(facts, stored.results()));
+    private CachedTable(
+            KeptPartitions<Partition> stored, TableFacts facts, List<Origin> origins, Stream<String> others) {
+        super(stored.runner().unnamed(), new Relation.Computed(facts, stored.results(), origins));
         this.graphs = Stream.concat(Stream.of(stored.graph()), others.map(GraphId::of))
                 .toList();
     }
 
-    static CachedTable of(Runner runner, Query query) {
+    static CachedTable of(Runner runner, Relation relation, Query query) {
         KeptPartitions<Partition> stored = KeptPartitions.published(runner, query, new Outputs.KeptRows());
         long rows = stored.extents().stream().mapToLong(Extent::rows).sum();
         TableFacts expected = query.facts();
         return new CachedTable(
                 stored,
                 new TableFacts("cached rows", query.columns(), rows, expected.statistics(), true, expected.guesses()),
+                Origin.of(runner, relation, query),
                 graphsBeside(runner));
     }
 

@@ -316,7 +316,7 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public CachedTable cache() {
-        return asJob(table -> CachedTable.of(table.runner, table.plan()));
+        return asJob(table -> CachedTable.of(table.runner, table.relation, table.plan()));
     }
 
     /**

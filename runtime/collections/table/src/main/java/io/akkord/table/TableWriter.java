@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.api.CurrentSession;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Compression;
@@ -16,6 +17,7 @@ import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.internal.lakewrite.Subqueries;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.KeptPartitions;
+import io.akkord.table.query.Origin;
 import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
@@ -70,7 +72,8 @@ public final class TableWriter {
 
     /**
      * Returns a writer that replaces everything at the destination, which may be the table's own source. By default, a
-     * destination that is already in use is rejected.
+     * destination that is already in use is rejected. The write fails if another writer changes the destination
+     * meanwhile, or has changed it since the table's rows were {@linkplain TableActions#cache cached} from it.
      *
      * <p>With {@link #partitionBy}, all subdirectories are replaced, including those for which the table has no rows.
      * To add or replace one partition of a plain directory, drop the partition columns and write to that partition's
@@ -227,7 +230,8 @@ public final class TableWriter {
      * @see DeltaTable
      */
     public DeltaCommit delta(String url) {
-        return DeltaWrites.load().write(table.runner, url, table.relation, options);
+        requireCurrentCaches(url);
+        return noted(url, DeltaWrites.load().write(table.runner, url, table.relation, options));
     }
 
     /**
@@ -241,10 +245,24 @@ public final class TableWriter {
     }
 
     private List<StoredFile> directory(OutputFormat format, String folder) {
-        return Job.write(
-                table.runner,
-                new FolderDestination(folder, options.overwritesFiles()),
-                (attempt, output) -> attempt.compute(in(attempt).task(format, output)));
+        return noted(
+                folder,
+                Job.write(
+                        table.runner,
+                        new FolderDestination(folder, options.overwritesFiles()),
+                        (attempt, output) -> attempt.compute(in(attempt).task(format, output))));
+    }
+
+    /** A workflow of an earlier release must repeat the calls of that release. */
+    private void requireCurrentCaches(String url) {
+        if (options.replacesRows() && (!CurrentSession.isBound() || Recorded.mayChangeCalls())) {
+            Origin.requireCurrent(table.runner, table.relation, url);
+        }
+    }
+
+    private <R> R noted(String url, R result) {
+        Origin.noteWrite(table.runner, url);
+        return result;
     }
 
     private TableWriter in(Runner attempt) {
@@ -253,6 +271,7 @@ public final class TableWriter {
 
     /** The write has begun before the inputs are listed, so that its commit detects every change that they lack. */
     private Task<List<StoredFile>> task(OutputFormat format, OutputFolder output) {
+        requireCurrentCaches(output.url());
         Query query = plan(format);
         List<String> names = Names.of(query.columns());
         List<String> keys = options.partitionColumns();
@@ -311,20 +330,22 @@ public final class TableWriter {
         OutputFormat format = OutputFormat.ofName(url);
         boolean isArray =
                 Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
-        SingleFile file = new SingleFile(url, options.overwritesFiles());
+        SingleFile place = new SingleFile(url, options.overwritesFiles());
         boolean isNamed = table.runner.name().isPresent();
         // A named job may find the file that it has written before.
-        Recorded.value("the place of the file " + url, (isNamed ? new SingleFile(url, true) : file)::requireWritable);
+        Recorded.value("the place of the file " + url, (isNamed ? new SingleFile(url, true) : place)::requireWritable);
+        SingleFile file = place.begun();
+        requireCurrentCaches(url);
         if (isNamed || Recorded.mayChangeCalls()) {
             // A replay repeats the calls that compute the rows, but not the writing.
             Computed rows = Job.prepare(table.runner, Storage.absolute(url)::equals, attempt -> in(attempt)
                     .compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded));
-            return file.reporting(() -> rows.writeTo(file::writeOnce));
+            return noted(url, file.reporting(() -> rows.writeTo(file::writeOnce)));
         }
         AtomicLong rows = new AtomicLong();
         file.write(out -> rows.set(compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch)
                 .writeTo(content -> content.writeTo(out))));
-        return rows.get();
+        return noted(url, rows.get());
     }
 
     /**

@@ -3,10 +3,16 @@ package io.akkord.table;
 import static io.akkord.table.Exprs.expr;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.Session;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.storage.testkit.MockS3;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -36,6 +42,63 @@ class TableWriterTest extends WithTables {
         assertThat(written.rows()).isEqualTo(orders.rows());
         written.where("customer = 3").write().overwrite().parquet(at("out"));
         assertThat(written.count()).isEqualTo(1);
+    }
+
+    @Test
+    void cachedRowsDoNotOverwriteWhatAnotherProgramHasWrittenSince() throws IOException {
+        people.write().csv(at("out"));
+        Table cached = tables.csv(at("out")).cache().where("id > 1").cache();
+        Files.writeString(directory.resolve("out/more.csv"), "id,name\n9,Di\n");
+
+        assertRefused(() -> cached.write().overwrite().csv(at("out")), "out was changed by another writer", "cached");
+        assertThat(tables.csv(at("out")).count()).isEqualTo(4);
+        cached.write().overwrite().csv(at("elsewhere"));
+        tables.csv(at("out")).cache().write().overwrite().csv(at("out"));
+    }
+
+    @Test
+    void cachedRowsOfABucketAreComparedWithTheFilesThatTheirQueryReads() throws IOException {
+        try (MockS3 bucket = new MockS3();
+                Session other = new InlineSession()) {
+            String url = MockS3.BUCKET + "/orders";
+            orders.write().partitionBy("day").parquet(url);
+            tables.parquet(url).where("day = 'tue'").cache().write().overwrite().parquet(url);
+            Table cached = tables.parquet(url).cache();
+            Tables.in(other).parquet(url).limit(1).write().overwrite().parquet(url);
+
+            assertRefused(() -> cached.write().overwrite().parquet(url), "changed by another writer");
+        }
+    }
+
+    @Test
+    void aProgramThatRestoresWhatItHasCachedIsOnlyWarned() {
+        people.write().parquet(at("out"));
+        List<String> warnings = new ArrayList<>();
+        Table backup = tables.onGuess(warnings::add).parquet(at("out")).cache();
+        orders.write().overwrite().parquet(at("out"));
+
+        backup.write().overwrite().parquet(at("out"));
+
+        assertThat(warnings).singleElement().asString().contains("cached from it before it last changed");
+        assertThat(tables.parquet(at("out")).rows()).isEqualTo(people.rows());
+    }
+
+    @Test
+    void aSingleFileThatAnotherWriterChangesMeanwhileIsKept() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.csv"), "id\n1\n");
+        Files.writeString(directory.resolve("input.csv"), "id;day\n2;01/31/2026\n");
+        Table overtaken = tables.onGuess(guess -> append(file)).csv(at("input.csv"));
+
+        assertRefused(() -> overtaken.write().overwrite().file(file.toString()), "a.csv was changed by another writer");
+        assertThat(Files.readString(file)).startsWith("id\n1\n3\n");
+    }
+
+    private static void append(Path file) {
+        try {
+            Files.writeString(file, "3\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

@@ -204,8 +204,12 @@ final class Bucket {
         change(plain -> plain.write(key, bytes, options), writing(seen.location()), timeFor(bytes.length));
     }
 
-    /** After a failure the stream is left open: it cannot be aborted, and closing would publish what it has. */
-    void putByParts(Location file, Spool content) throws IOException {
+    /**
+     * After a failure the stream is left open: it cannot be aborted, and closing would publish what it has.
+     *
+     * @param mayComplete is asked when all parts are sent, and its answer is returned
+     */
+    boolean putByParts(Location file, Spool content, Retries.Call<Boolean> mayComplete) throws IOException {
         int partBytes = Math.toIntExact(Math.max(Spool.MEMORY_BYTES, content.size() / MOST_PARTS));
         String key = key(file);
         Operator forParts = operators().forParts;
@@ -218,10 +222,11 @@ final class Bucket {
                 return out;
             });
         }
-        aside(file, 2L * partBytes, () -> {
-            out.close();
-            return out;
-        });
+        return mayComplete.call()
+                && aside(file, 2L * partBytes, () -> {
+                    out.close();
+                    return true;
+                });
     }
 
     void copy(Entry file, Location to) throws IOException {

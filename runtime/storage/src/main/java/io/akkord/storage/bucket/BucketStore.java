@@ -1,6 +1,7 @@
 package io.akkord.storage.bucket;
 
 import io.akkord.storage.internal.natives.NativeArtifact;
+import io.akkord.storage.store.AccessPoints;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
@@ -40,15 +41,18 @@ public final class BucketStore implements FlatStore {
 
     private final Bucket bucket;
     private final Retries retries;
+    private final Conditions conditions;
 
     private BucketStore(Bucket bucket, Retries retries) {
         this.bucket = bucket;
         this.retries = retries;
+        this.conditions = new Conditions(bucket, retries.server());
     }
 
     public static Store of(Service service, Variables variables, @Nullable OutageWaits waits) throws IOException {
         try {
-            return new BucketStore(new Bucket(service, variables.timeout()), Retries.of(variables, service.server(), waits));
+            return new BucketStore(
+                    new Bucket(service, variables.timeout()), Retries.of(variables, service.server(), waits));
         } catch (LinkageError e) {
             throw new IOException("Buckets need Apache OpenDAL. " + NativeArtifact.OPENDAL.explain(e), e);
         }
@@ -160,11 +164,29 @@ public final class BucketStore implements FlatStore {
                 } else {
                     // Each upload that fails keeps its buffers, so none begins while the server is away.
                     bucket.awaitAnswer(file);
-                    bucket.putByParts(file, content);
+                    bucket.putByParts(file, content, () -> true);
                 }
             });
             return true;
         }
+    }
+
+    @Override
+    public boolean writeIfUnchanged(Location file, Optional<Entry> seen, Bytes bytes) throws IOException {
+        try (Spool content = Spool.of(bytes)) {
+            AtomicInteger tries = new AtomicInteger();
+            Retries.Call<Boolean> put = () -> {
+                tries.incrementAndGet();
+                return conditions.putIfUnchanged(file, seen, content);
+            };
+            return retries.get(file, () -> AccessPoints.write("writing", file, put))
+                    || (tries.get() > 1 && holds(file, content));
+        }
+    }
+
+    @Override
+    public void probeConditions(Location emptyFile) {
+        conditions.probe(emptyFile);
     }
 
     @Override
@@ -207,15 +229,23 @@ public final class BucketStore implements FlatStore {
             return true;
         } catch (FileAlreadyExistsException e) {
             // It may be that of an earlier try, whose answer was lost.
-            return tries.get() > 1 && holds(file, bytes);
+            return tries.get() > 1 && holds(file, content);
         }
     }
 
-    private boolean holds(Location location, byte[] bytes) throws IOException {
+    private boolean holds(Location location, Spool content) throws IOException {
         Entry file = file(location).orElse(null);
-        return file != null
-                && file.size() == bytes.length
-                && Arrays.equals(bytes, open(file, 0, bytes.length).readAllBytes());
+        if (file == null || file.size() != content.size()) {
+            return false;
+        }
+        InputStream stored = open(file, 0, file.size());
+        InputStream own = content.rewind();
+        for (long compared = 0; compared < file.size(); compared += BLOCK_BYTES) {
+            if (!Arrays.equals(stored.readNBytes(BLOCK_BYTES), own.readNBytes(BLOCK_BYTES))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -27,6 +27,9 @@ public interface FlatStore extends Store {
      */
     boolean replace(Entry seen, byte[] bytes) throws IOException;
 
+    /** Warns if the server ignores the conditions of writes, by trying to write an existing empty file again. */
+    void probeConditions(Location emptyFile);
+
     /** Copies a file that never changes, within the server if that is possible. */
     void copy(Entry file, Location to) throws IOException;
 

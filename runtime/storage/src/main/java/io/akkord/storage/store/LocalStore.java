@@ -110,7 +110,25 @@ public final class LocalStore implements RenamingStore {
     }
 
     @Override
-    public boolean write(Location named, Bytes bytes, boolean replace) throws IOException {
+    public boolean write(Location file, Bytes bytes, boolean replace) throws IOException {
+        return write(file, bytes, replace, (draft, target) -> publish(draft, target, replace));
+    }
+
+    /** The lock excludes the writers of this process. Others would have to rename in the moment between the look and the move. */
+    @Override
+    public boolean writeIfUnchanged(Location file, Optional<Entry> seen, Bytes bytes) throws IOException {
+        return write(file, bytes, true, (draft, target) -> {
+            synchronized (LocalStore.class) {
+                return entryAt(file).filter(found -> !found.isFolder()).equals(seen) && publish(draft, target, true);
+            }
+        });
+    }
+
+    private interface Publication {
+        boolean publish(Path draft, Path file) throws IOException;
+    }
+
+    private boolean write(Location named, Bytes bytes, boolean replace, Publication last) throws IOException {
         FileNames.requireCreatable(named.path());
         Location file = replace ? behindLinks(named) : named;
         Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
@@ -127,7 +145,7 @@ public final class LocalStore implements RenamingStore {
             if (kept.isPresent()) {
                 kept.get().applyTo(this, Location.of(draft));
             }
-            boolean written = AccessPoints.write("writing", file, () -> publish(draft, file.toPath(), replace));
+            boolean written = AccessPoints.write("writing", file, () -> last.publish(draft, file.toPath()));
             Fsync.name(file.toPath());
             return written;
         } catch (AccessDeniedException e) {

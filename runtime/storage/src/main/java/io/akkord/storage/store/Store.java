@@ -34,6 +34,19 @@ public interface Store {
      */
     boolean write(Location file, Bytes bytes, boolean replace) throws IOException;
 
+    /**
+     * Creates or replaces a file unless another writer has come first. A store that cannot make this atomic looks as late as it can.
+     *
+     * @param seen the file as it was, or nothing if there was none
+     * @return false if the file is no longer as it was seen
+     */
+    default boolean writeIfUnchanged(Location file, Optional<Entry> seen, Bytes bytes) throws IOException {
+        try (Spool content = Spool.of(bytes)) {
+            return stat(file).filter(found -> !found.isFolder()).equals(seen)
+                    && write(file, out -> content.rewind().transferTo(out), true);
+        }
+    }
+
     /** Deletes a file, or a folder with all in it, if it is there. */
     void delete(Location location) throws IOException;
 

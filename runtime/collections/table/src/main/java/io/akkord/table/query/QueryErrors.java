@@ -3,12 +3,17 @@ package io.akkord.table.query;
 import io.akkord.api.AkkordException;
 import io.akkord.api.QuarantinedException;
 import io.akkord.api.RemoteException;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.VirtualColumns;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a user is told of a failed task. The engine speaks of statements that the user has not written, and advises what cannot be done here. */
 public final class QueryErrors {
@@ -61,5 +66,15 @@ public final class QueryErrors {
         boolean isForUsers =
                 cause instanceof AkkordException || cause instanceof IOException || cause instanceof RemoteException;
         return isForUsers && !isOnlyAName ? message : cause.toString();
+    }
+
+    /** Of all I/O errors, only a missing file proves that a query is broken. */
+    public static boolean isUnreachable(TableException failure) {
+        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .toList();
+        return causes.stream().anyMatch(IOException.class::isInstance)
+                && causes.stream()
+                        .noneMatch(cause ->
+                                cause instanceof NoSuchFileException || cause instanceof FileNotFoundException);
     }
 }

@@ -17,8 +17,15 @@ public sealed interface Relation {
     /** The rows of a source, as it is when a query is planned. */
     record Scan(TableSource source) implements Relation {}
 
-    /** @param partitions at least one; they run with the query, not for its plan */
-    record Computed(TableFacts facts, List<Task<Partition>> partitions) implements Relation {}
+    /**
+     * @param partitions at least one; they run with the query, not for its plan
+     * @param origins of rows that were cached
+     */
+    record Computed(TableFacts facts, List<Task<Partition>> partitions, List<Origin> origins) implements Relation {
+        public Computed(TableFacts facts, List<Task<Partition>> partitions) {
+            this(facts, partitions, List.of());
+        }
+    }
 
     /**
      * The rows of a database, which can leave out what a query does not need.

@@ -1,19 +1,30 @@
 package io.akkord.table.write;
 
+import io.akkord.api.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Compression;
+import io.akkord.storage.FileVersions;
 import io.akkord.storage.Storage;
 import io.akkord.storage.TableFormats;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** One file that the calling thread writes, compressed as its name says. */
-public record SingleFile(String url, boolean overwrites) {
+/**
+ * One file that the calling thread writes, compressed as its name says.
+ *
+ * @param replaced the {@linkplain FileVersions version} that may be overwritten
+ */
+public record SingleFile(String url, boolean overwrites, String replaced) {
+
+    public SingleFile(String url, boolean overwrites) {
+        this(url, overwrites, FileVersions.ANY);
+    }
 
     public interface Access<T> {
         T run() throws IOException;
@@ -21,7 +32,7 @@ public record SingleFile(String url, boolean overwrites) {
 
     /** Returns true, or throws the reason why the file may not be written. */
     public boolean requireWritable() {
-        Storage storage = Storage.unguarded();
+        Storage storage = storage();
         return reporting(() -> {
             TableFormats.whyNotWrite(storage, url).ifPresent(why -> {
                 throw new TableException(why);
@@ -33,9 +44,20 @@ public record SingleFile(String url, boolean overwrites) {
         });
     }
 
+    /** Notes the present version before any input is read. A workflow of an earlier release cannot record it. */
+    public SingleFile begun() {
+        if (!overwrites || (CurrentSession.isBound() && !Recorded.mayChangeCalls())) {
+            return this;
+        }
+        return new SingleFile(
+                url,
+                true,
+                Recorded.value("the version of " + url, () -> reporting(() -> FileVersions.of(storage(), url))));
+    }
+
     public void write(Storage.Content content) {
         if (!reporting(() -> create(compressed(content)))) {
-            throw exists();
+            throw overtaken();
         }
     }
 
@@ -43,20 +65,23 @@ public record SingleFile(String url, boolean overwrites) {
     public void writeOnce(Storage.Content content) {
         Storage.Content bytes = compressed(content);
         if (!Recorded.value("the writing of " + url, () -> reporting(() -> create(bytes) || holds(bytes)))) {
-            throw exists();
+            throw overtaken();
         }
     }
 
     private boolean create(Storage.Content bytes) throws IOException {
-        if (!overwrites) {
-            return Storage.unguarded().createIfAbsent(url, bytes);
-        }
-        Storage.unguarded().write(url, bytes);
-        return true;
+        return overwrites
+                ? FileVersions.replace(storage(), url, replaced, bytes)
+                : storage().createIfAbsent(url, bytes);
+    }
+
+    /** Unlike {@link Storage#unguarded}, this lets a task wait for a bucket. */
+    private static Storage storage() {
+        return Storage.allowing(List.of("*"));
     }
 
     private boolean holds(Storage.Content bytes) throws IOException {
-        Storage storage = Storage.unguarded();
+        Storage storage = storage();
         try (InputStream stored = storage.open(storage.stat(url))) {
             return checksum(stored::transferTo) == checksum(bytes);
         }
@@ -82,6 +107,13 @@ public record SingleFile(String url, boolean overwrites) {
         } catch (IOException e) {
             throw new TableException(Redaction.message(url) + " cannot be written: " + e.getMessage(), e);
         }
+    }
+
+    private TableException overtaken() {
+        return overwrites
+                ? new TableException(Redaction.message(url) + " was changed by another writer after this write began,"
+                        + " and keeps that writer's data; run the job again")
+                : exists();
     }
 
     private TableException exists() {

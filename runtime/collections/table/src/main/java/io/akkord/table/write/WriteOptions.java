@@ -79,4 +79,9 @@ public record WriteOptions(
         }
         return mode == Mode.OVERWRITE;
     }
+
+    /** Whether the write removes rows that it does not name by their keys. */
+    public boolean replacesRows() {
+        return mode == Mode.OVERWRITE || mode == Mode.OVERWRITE_SCHEMA || mode == Mode.REPLACE_WHERE;
+    }
 }

@@ -33,7 +33,10 @@ class BucketOutagesTest {
     private static final int LONG_OUTAGE = 60;
 
     private final InlineCluster cluster = new InlineCluster(
-            EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START), getClass().getClassLoader(), InlineCodecs.NONE, false);
+            EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START),
+            getClass().getClassLoader(),
+            InlineCodecs.NONE,
+            false);
     private final Session session = new InlineSession(cluster);
     private final Tables tables = Tables.in(session).onGuess(guess -> {});
     private MockS3 bucket;
@@ -75,17 +78,29 @@ class BucketOutagesTest {
     }
 
     @Test
-    void aWorkflowWaitsForABucketThatHasNotYetAnsweredAndItsStatusSaysSo() {
+    void aWorkflowWaitsForABucketThatHasNotYetAnswered() {
+        refuse(LONG_OUTAGE, request -> true);
+
+        assertThat(session.compute(
+                        "nightly",
+                        Task.call(BucketOutagesTest::countInWorkflow, SALES).impure()))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void theStatusNamesTheFileAndTheServerThatATaskWaitsFor() {
         refuse(Integer.MAX_VALUE, request -> true);
+        // With several workers, a task does not occupy the calling thread.
+        cluster.useWorkers(2);
         GraphHandle<Long> run = session.submit(
-                "nightly", Task.call(BucketOutagesTest::countInWorkflow, SALES).impure());
+                "size", Task.call(BucketOutagesTest::sizeOf, SALES).withDeadline(Duration.ofMinutes(10)));
         cluster.advance(Duration.ofMinutes(5));
 
         GraphStatus status = Results.await(run.status());
         assertThat(status.state().isFinal()).isFalse();
         assertThat(status.message().orElseThrow()).contains(SALES, bucket.endpoint(), "503");
         refuse(0, request -> true);
-        assertThat(run.await()).isEqualTo(1);
+        assertThat(run.await()).isEqualTo(8);
     }
 
     @Test
@@ -100,18 +115,14 @@ class BucketOutagesTest {
     void aTaskOfAClientWaitsOnlyForAServerThatHasAnswered() {
         // The port of a server may have belonged to that of another test, but this spelling of its endpoint has not.
         System.setProperty("AWS_ENDPOINT_URL_S3", bucket.endpoint().replace("127.0.0.1", "localhost"));
-        try {
-            refuse(LONG_OUTAGE, request -> true);
-            assertThatThrownBy(() -> session.compute(Task.call(BucketOutagesTest::sizeOf, SALES)))
-                    .hasMessageContaining("gave up after");
+        refuse(LONG_OUTAGE, request -> true);
+        assertThatThrownBy(() -> session.compute(Task.call(BucketOutagesTest::sizeOf, SALES)))
+                .hasMessageContaining("gave up after");
 
-            refuse(0, request -> true);
-            assertThat(session.compute(Task.call(BucketOutagesTest::sizeOf, SALES))).isEqualTo(8);
-            refuse(LONG_OUTAGE, request -> true);
-            assertThat(session.compute(Task.call(BucketOutagesTest::sizeOf, SALES))).isEqualTo(8);
-        } finally {
-            System.clearProperty("AWS_ENDPOINT_URL_S3");
-        }
+        refuse(0, request -> true);
+        assertThat(session.compute(Task.call(BucketOutagesTest::sizeOf, SALES))).isEqualTo(8);
+        refuse(LONG_OUTAGE, request -> true);
+        assertThat(session.compute(Task.call(BucketOutagesTest::sizeOf, SALES))).isEqualTo(8);
     }
 
     @Test

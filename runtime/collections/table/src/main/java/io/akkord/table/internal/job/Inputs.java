@@ -4,17 +4,12 @@ import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.lake.LakeTableSource;
+import io.akkord.table.query.ListedValues;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Runner;
 import io.akkord.table.query.SourceUse;
 import io.akkord.table.source.TableSource;
-import io.akkord.table.value.JavaTypes;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -88,13 +83,8 @@ final class Inputs {
         if (source instanceof LakeTableSource lake && isOwn.test(lake.location())) {
             return List.of();
         }
-        List<Object> values = new ArrayList<>();
-        collect(wanted(use).partitions(), values);
-        List<StoredFile> files = values.stream()
-                .filter(StoredFile.class::isInstance)
-                .map(StoredFile.class::cast)
-                .distinct()
-                .toList();
+        ListedValues listed = ListedValues.of(wanted(use));
+        List<StoredFile> files = listed.files();
         if (source instanceof LakeTableSource) {
             // A table that was deleted and created again repeats its version numbers, but not the names of its files.
             return Stream.concat(
@@ -102,7 +92,7 @@ final class Inputs {
                             files.stream().map(StoredFile::url).sorted())
                     .toList();
         } else if (files.isEmpty()) {
-            return List.of(values.stream().map(String::valueOf).collect(Collectors.joining("\n")));
+            return List.of(listed.values().stream().map(String::valueOf).collect(Collectors.joining("\n")));
         }
         return files.stream()
                 .filter(file -> !isOwn.test(file.url()))
@@ -115,23 +105,5 @@ final class Inputs {
         return use.mayLeaveOutFiles()
                 ? runner.unnamed().compute(runner.labels().step("check"), Task.call(SourceUse::wantedFiles, use))
                 : use.listing();
-    }
-
-    /** Partitions are records, also those of a user's own source, so their files can be found without knowing their types. */
-    private static void collect(@Nullable Object value, List<Object> values) {
-        if (value instanceof Record record && !(value instanceof StoredFile)) {
-            if (record.getClass().getRecordComponents().length > 0) {
-                JavaTypes.components(record.getClass())
-                        .forEach(each -> collect(JavaTypes.valueOf(each, record), values));
-            }
-        } else if (value instanceof Collection<?> elements) {
-            elements.forEach(element -> collect(element, values));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, entry) -> collect(Arrays.asList(key, entry), values));
-        } else if (value instanceof Optional<?> optional) {
-            collect(optional.orElse(null), values);
-        } else {
-            values.add(value instanceof StoredFile ? value : Arrays.deepToString(new Object[] {value}));
-        }
     }
 }

@@ -5,14 +5,12 @@ import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.query.QueryErrors;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.SqlTokens;
-import java.io.FileNotFoundException;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.NoSuchFileException;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -161,7 +159,7 @@ final class Catalog implements AutoCloseable {
         try {
             return query("FROM " + Sql.name(table), List.of()).schema();
         } catch (TableException broken) {
-            if (isUnreachable(broken)) {
+            if (QueryErrors.isUnreachable(broken)) {
                 throw new TableException(
                         "the columns of the view " + table + " are unknown, because its files cannot be read: "
                                 + broken.getMessage() + "; try again when they can, or drop the view",
@@ -171,16 +169,6 @@ final class Catalog implements AutoCloseable {
                     .log(Level.WARNING, "The columns of {0} are not listed: {1}", table, broken.getMessage());
             return List.of();
         }
-    }
-
-    /** Of all I/O errors, only a missing file proves that a view is broken. */
-    private static boolean isUnreachable(TableException failure) {
-        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .toList();
-        return causes.stream().anyMatch(IOException.class::isInstance)
-                && causes.stream()
-                        .noneMatch(cause ->
-                                cause instanceof NoSuchFileException || cause instanceof FileNotFoundException);
     }
 
     private Table resolve(View view) {
