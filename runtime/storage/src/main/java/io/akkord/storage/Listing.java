@@ -2,6 +2,7 @@ package io.akkord.storage;
 
 import io.akkord.api.Internal;
 import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.FileClock;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.Location;
@@ -76,6 +77,9 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
                 if (committed.isEmpty() && !walk.folderExists()) {
                     warnings.add(0, "no such file");
                     throw new NoSuchFileException(pattern.toString(), null, String.join("; ", warnings));
+                }
+                if (needsAllParts) {
+                    FileClock.awaitNextTick(committed);
                 }
                 // A displaced file has another version, which a reader that follows files would take for a change.
                 return new Listing(

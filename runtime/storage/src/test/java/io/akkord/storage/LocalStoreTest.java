@@ -14,6 +14,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +35,16 @@ class LocalStoreTest extends OutputContract {
     @Test
     void aCommitThatIsCutOffAtAnyStepShowsOldOrNewAndEndsWhenRepeated() throws IOException {
         cutACommitOffAtEachStep();
+    }
+
+    @Test
+    void aListingEndsOnlyWhenAFurtherChangeWouldGetAnotherModificationTime() throws IOException {
+        Instant wholeSecond = Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(1);
+        Path file = Files.setLastModifiedTime(
+                Files.writeString(directory.resolve("a.csv"), "1"), FileTime.from(wholeSecond));
+
+        assertThat(storage.list(file.toString())).hasSize(1);
+        assertThat(Instant.now()).isAfter(wholeSecond.plusSeconds(2));
     }
 
     @Test

@@ -32,7 +32,6 @@ import java.util.Optional;
 
 /** The file system of this machine. What is written outlasts a power loss. A version is the time of the last change. */
 public final class LocalStore implements RenamingStore {
-    private static final long TICK_MILLIS = 20;
     private static final int MOST_LINKS = 40;
     private static final boolean HAS_MODES =
             FileSystems.getDefault().supportedFileAttributeViews().contains("unix");
@@ -205,7 +204,7 @@ public final class LocalStore implements RenamingStore {
     private static void makeNewer(Path draft, Path replaced) throws IOException {
         long time = draft.toFile().lastModified();
         long before = replaced.toFile().lastModified();
-        if (time <= before && before < time + TICK_MILLIS) {
+        if (time <= before && before < time + FileClock.TICK.toMillis()) {
             Files.setLastModifiedTime(draft, FileTime.fromMillis(before + 1));
         }
     }
