@@ -8,9 +8,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Deals with names that Windows forbids, and with file systems that ignore letter case. The latter are found by looking,
@@ -24,6 +26,8 @@ public final class FileNames {
     private static final Pattern MISREAD = Pattern.compile("(?is).*[. ]|(con|prn|aux|nul|com\\d|lpt\\d) *(\\..*)?");
 
     private static final Pattern SUBSTITUTE = Pattern.compile("(?s)\\+(.+)\\+[0-9a-f]{16}");
+
+    private static final int LONGEST_NAME_BYTES = 255;
 
     private FileNames() {}
 
@@ -62,17 +66,26 @@ public final class FileNames {
         }
     }
 
-    /** Where names usually collide, an I/O error must not pass for a missing file, which would select another name's entry. */
+    /** An I/O error must not pass for a missing file, which would select another name's entry. */
     private static boolean exists(Path file) throws IOException {
-        if (!OperatingSystem.IS_WINDOWS && !OperatingSystem.IS_MAC) {
-            return Files.exists(file);
-        }
         try {
             file.getFileSystem().provider().checkAccess(file);
             return true;
         } catch (NoSuchFileException missing) {
             return false;
+        } catch (FileSystemException e) {
+            if (isImpossible(file)) {
+                return false;
+            }
+            throw e;
         }
+    }
+
+    /** The JDK has no exceptions of their own for a name that is too long, or that lies below a regular file. */
+    private static boolean isImpossible(Path file) {
+        return String.valueOf(file.getFileName()).getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME_BYTES
+                || Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+                        .anyMatch(Files::isRegularFile);
     }
 
     private static String swapCase(String name) {

@@ -1,6 +1,7 @@
 package io.akkord.api.internal.os;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FileNamesTest {
 
@@ -80,5 +82,23 @@ class FileNamesTest {
                 .allMatch(FileNames::isForbiddenOnWindows);
         assertThat(List.of("null", "console.txt", ".hidden", "a b", "+nul+0"))
                 .noneMatch(FileNames::isForbiddenOnWindows);
+    }
+
+    @Test
+    void aDirectoryThatCannotBeSearchedIsAnErrorAndNoMissingName() throws IOException {
+        try (FileSystem system = ignoringCase()) {
+            Path loop = Files.createSymbolicLink(system.getPath("loop"), system.getPath("loop"));
+
+            assertThatIOException().isThrownBy(() -> FileNames.entryFor(loop, "bill"));
+        }
+    }
+
+    @Test
+    void aNameThatCannotExistIsMissing(@TempDir Path store) throws IOException {
+        Path file = Files.createFile(store.resolve("file"));
+        String longest = "a".repeat(250);
+
+        assertThat(FileNames.entryFor(file, "bill")).isEqualTo(file.resolve("bill"));
+        assertThat(FileNames.entryFor(store, longest)).isEqualTo(store.resolve(longest));
     }
 }
