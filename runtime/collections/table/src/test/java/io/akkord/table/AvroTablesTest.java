@@ -116,6 +116,25 @@ class AvroTablesTest extends WithTables {
     }
 
     @Test
+    void aDefaultThatIsNotAppliedToOlderFilesIsReported() throws IOException {
+        write("1.avro", record("r", record("s", "'int'")), "{'a':{'a':1}}");
+        write(
+                "2.avro",
+                record(
+                        "r",
+                        record("s", "'int'", "'int','default':7"),
+                        "'string','default':'EUR'",
+                        "['null','int'],'default':null"),
+                "{'a':{'a':1,'b':2},'b':'USD','c':null}");
+
+        assertThat(tables.sql("from read_avro('" + folder + "', union_by_name = true)")
+                        .guesses())
+                .filteredOn(guess -> guess.contains("declare a default"))
+                .satisfiesExactly(nested -> assertThat(nested).contains("'a.b'"), column -> assertThat(column)
+                        .contains("'b'"));
+    }
+
+    @Test
     void aRecursiveSchemaAndAFileThatIsCutOffAreRefused() throws IOException {
         String recursive = write("list.avro", record("node", "['null','node']"), "{'a':null}");
         byte[] whole = Files.readAllBytes(Path.of(write("whole.avro", "'int'", "1", "2")));

@@ -42,7 +42,8 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
 
     private static final int VALUE_BYTES = 16;
 
-    private record Header(StoredFile file, List<Column> columns, boolean hasWideDecimal, long rows) {}
+    private record Header(
+            StoredFile file, List<Column> columns, AvroDefaults defaults, boolean hasWideDecimal, long rows) {}
 
     public static TableSource of(List<String> patterns, AvroOptions options) {
         return ConfiguredSource.of(options.given(), given -> new AvroSource(FileSet.of(patterns, given)));
@@ -66,6 +67,8 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
             columns = merge(headers, types);
             guesses.addAll(types.guesses());
         }
+        guesses.addAll(AvroDefaults.guesses(
+                headers.stream().map(Header::defaults).distinct().toList()));
         headers.stream()
                 .filter(Header::hasWideDecimal)
                 .findFirst()
@@ -98,7 +101,12 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
     private static Header header(Storage storage, StoredFile file) throws IOException {
         try (AvroReader reader = AvroPartition.reader(storage, file, 0, file.size())) {
             AvroColumns own = new AvroColumns(file, reader.schema());
-            return new Header(file, own.columns(), own.hasWideDecimal(), reader.next() ? reader.estimatedRecords() : 0);
+            return new Header(
+                    file,
+                    own.columns(),
+                    AvroDefaults.of(reader.schema()),
+                    own.hasWideDecimal(),
+                    reader.next() ? reader.estimatedRecords() : 0);
         }
     }
 
