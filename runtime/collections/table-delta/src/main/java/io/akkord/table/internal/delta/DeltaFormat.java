@@ -42,7 +42,13 @@ public final class DeltaFormat implements LakeFormat {
         long version = choice.time().isPresent()
                 ? log.versionAt(choice.time().get())
                 : log.version(choice.version().map(Long::valueOf));
-        return new TableAtVersion(log, version, workspace).forReading();
+        DeltaSnapshot snapshot = new TableAtVersion(log, version, workspace).forReading();
+        if (choice.time().isPresent()
+                && log.filesDisagree(version, choice.time().get())) {
+            snapshot.addGuess(choice.time().get() + " selects version " + version + " by the times in the commits, but"
+                    + " another by the times of their files, which Spark uses; choose the version by its number");
+        }
+        return snapshot;
     }
 
     static void requireReadable(Snapshot snapshot, String location) {

@@ -174,6 +174,28 @@ final class DeltaLog {
         return number(commits.get(low - 1));
     }
 
+    /**
+     * Returns whether the times of the log's files, by which Spark goes, select another version. They select none if all are
+     * later, as in a copy.
+     */
+    boolean filesDisagree(long version, Instant time) throws IOException {
+        List<StoredFile> commits = commits();
+        StoredFile chosen = commitFile(version);
+        if (recordedTime(open(FOLDER + chosen.name()), "inCommitTimestamp").isPresent()) {
+            return false;
+        }
+        int next = commits.indexOf(chosen) + 1;
+        return isWrittenAfter(chosen, time)
+                ? !isWrittenAfter(commits.get(0), time)
+                : next < commits.size() && !isWrittenAfter(commits.get(next), time);
+    }
+
+    private boolean isWrittenAfter(StoredFile commit, Instant time) throws IOException {
+        return storage.lastModified(commit)
+                .filter(written -> written.toEpochMilli() > time.toEpochMilli())
+                .isPresent();
+    }
+
     private Instant timeOf(StoredFile commit) throws IOException {
         return recordedTime(new SeekableFile(storage, commit, new byte[0]))
                 .orElseThrow(() -> new TableException(
@@ -189,10 +211,15 @@ final class DeltaLog {
     }
 
     private static Optional<Instant> recordedTime(InputStream commit) throws IOException {
+        return recordedTime(commit, "timestamp");
+    }
+
+    /** @param field is read if the commit has no in-commit timestamp */
+    private static Optional<Instant> recordedTime(InputStream commit, String field) throws IOException {
         try (MappingIterator<JsonNode> actions = actionsIn(commit)) {
             while (actions.hasNextValue()) {
                 JsonNode info = actions.nextValue().path("commitInfo");
-                JsonNode time = info.path(info.hasNonNull("inCommitTimestamp") ? "inCommitTimestamp" : "timestamp");
+                JsonNode time = info.path(info.hasNonNull("inCommitTimestamp") ? "inCommitTimestamp" : field);
                 if (time.isIntegralNumber()) {
                     return Optional.of(Instant.ofEpochMilli(time.asLong()));
                 }

@@ -73,6 +73,10 @@ final class DeltaSnapshot implements LakeSnapshot {
         return List.copyOf(fields);
     }
 
+    void addGuess(String guess) {
+        guesses.add(guess);
+    }
+
     @Override
     public List<String> guesses() {
         return List.copyOf(guesses);

@@ -3,17 +3,22 @@ package io.akkord.table.internal.delta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Session;
+import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.testkit.MockS3;
 import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.Table;
+import io.akkord.table.Tables;
 import io.akkord.table.format.TableVersion;
 import io.akkord.table.schema.TableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -148,5 +153,39 @@ class DeltaTablesTest extends WithDeltaTable {
         assertThatThrownBy(tables.delta(folder.toString())::rows)
                 .hasMessageContainingAll("0.parquet", "'t'", "rounded", "rewrite the file")
                 .hasMessageNotContaining("types =");
+    }
+
+    @Test
+    void aTimeForWhichSparkWouldChooseAnotherVersionIsReported() throws Exception {
+        commit(
+                "{'commitInfo':{'timestamp':10000}}",
+                PROTOCOL.formatted("deletionVectors"),
+                metadata("", field("a", "long", 1)));
+        commit("{'commitInfo':{'timestamp':20000}}");
+        LongFunction<List<String>> guessesAt =
+                second -> tables.delta(folder.toString(), TableVersion.asOf(Instant.ofEpochSecond(second)))
+                        .guesses();
+
+        assertThat(guessesAt.apply(21)).as("a copy").isEmpty();
+        Files.setLastModifiedTime(folder.resolve("_delta_log/%020d.json".formatted(0)), FileTime.fromMillis(10_000));
+        Files.setLastModifiedTime(folder.resolve("_delta_log/%020d.json".formatted(1)), FileTime.fromMillis(25_000));
+        assertThat(guessesAt.apply(21)).singleElement().asString().contains("selects version 1", "Spark");
+        assertThat(guessesAt.apply(15)).isEmpty();
+        assertThat(guessesAt.apply(25)).isEmpty();
+    }
+
+    @Test
+    void cachedRowsDoNotOverwriteTheCommitOfAnotherProgram() {
+        String url = folder + "/numbers";
+        tables.sql("select 1 as n").write().delta(url);
+        tables.delta(url).cache().write().overwrite().delta(url);
+        Table cached = tables.delta(url).cache();
+        try (Session other = new InlineSession()) {
+            Tables.in(other).sql("select 2 as n").write().append().delta(url);
+        }
+
+        assertThatThrownBy(() -> cached.write().overwrite().delta(url))
+                .hasMessageContaining("changed by another writer");
+        assertThat(rows(url)).containsExactly("[1]", "[2]");
     }
 }
