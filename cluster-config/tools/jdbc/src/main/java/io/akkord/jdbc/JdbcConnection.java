@@ -6,6 +6,7 @@ import io.akkord.api.Session;
 import io.akkord.table.Tables;
 import io.akkord.table.internal.statement.InformationSchema;
 import io.akkord.table.internal.statement.SqlSession;
+import io.akkord.table.internal.statement.StatementResult;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -28,7 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A connection has its own views, tables, macros and time zone. It accepts the calls for transactions, which have nothing to undo. */
+/** A connection has its own views, tables, macros and time zone. */
 final class JdbcConnection extends JdbcObject<Connection> {
     final ConnectionUrl url;
     final Warnings warnings = new Warnings();
@@ -37,6 +38,7 @@ final class JdbcConnection extends JdbcObject<Connection> {
     private final SharedSession shared;
     private final Session session;
     private final SqlSession sql;
+    private final Transactions transactions;
     private final ReentrantLock sqlLock = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean autoCommit = true;
@@ -47,6 +49,7 @@ final class JdbcConnection extends JdbcObject<Connection> {
         this.shared = SharedSession.of(url.session());
         this.session = shared.acquire();
         this.sql = new SqlSession(Tables.in(session).onGuess(Warnings::report));
+        this.transactions = new Transactions(sql);
     }
 
     static Connection open(ConnectionUrl url) throws SQLException, IOException {
@@ -62,10 +65,35 @@ final class JdbcConnection extends JdbcObject<Connection> {
             }
             connection.sql.checkDefinitions(true);
             init.close();
+            connection.commit();
             return connection.proxy;
         } catch (SQLException | RuntimeException refused) {
             connection.close();
             throw refused;
+        }
+    }
+
+    private interface Change {
+        void run() throws SQLException;
+    }
+
+    StatementResult execute(String statement, List<@Nullable Object> values) throws SQLException {
+        return withSql(any -> {
+            StatementResult result = sql.execute(statement, values);
+            if (result instanceof StatementResult.Done) {
+                transactions.noteDefinition();
+            }
+            return result;
+        });
+    }
+
+    /** A thread that was interrupted must still be able to end its transaction. */
+    private void locked(Change change) throws SQLException {
+        sqlLock.lock();
+        try (DriverLoader loader = new DriverLoader()) {
+            change.run();
+        } finally {
+            sqlLock.unlock();
         }
     }
 
@@ -133,8 +161,25 @@ final class JdbcConnection extends JdbcObject<Connection> {
         return new JdbcDatabaseMetaData(this).proxy;
     }
 
-    public void setAutoCommit(boolean value) {
+    public void setAutoCommit(boolean value) throws SQLException {
+        locked(() -> transactions.setAutoCommit(value));
         autoCommit = value;
+    }
+
+    public void commit() throws SQLException {
+        locked(transactions::commit);
+    }
+
+    public void rollback() throws SQLException {
+        locked(transactions::rollback);
+    }
+
+    public void beginRequest() throws SQLException {
+        locked(transactions::beginRequest);
+    }
+
+    public void endRequest() throws SQLException {
+        locked(transactions::endRequest);
     }
 
     public void clearWarnings() {
@@ -166,7 +211,7 @@ final class JdbcConnection extends JdbcObject<Connection> {
             case "getCatalog" -> InformationSchema.CATALOG;
             case "getSchema" -> InformationSchema.SCHEMA;
             case "setCatalog", "setSchema", "setClientInfo", "setHoldability", "setReadOnly" -> null;
-            case "setTransactionIsolation", "commit", "rollback", "beginRequest", "endRequest" -> null;
+            case "setTransactionIsolation" -> null;
             default -> super.otherwise(method, arguments);
         };
     }

@@ -62,7 +62,7 @@ class JdbcStatement extends JdbcObject<Statement> {
             cancel();
         }
         return cancellation.run(() -> warnings.collectDuring(() -> {
-            result = resultOf(connection.withSql(session -> session.execute(sql, values)));
+            result = resultOf(connection.execute(sql, values));
             updateCount = result == null ? 0 : -1;
             return result != null;
         }));

@@ -12,9 +12,11 @@ import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.SqlTokens;
 import java.lang.System.Logger.Level;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +40,29 @@ final class Catalog implements AutoCloseable {
     /** A query with its values, and the views that it mentioned when it was written. */
     private record View(String sql, List<@Nullable Object> values, Map<String, View> views) {}
 
+    /** The state at one moment, to which the catalog can return until it is released. */
+    final class Definitions {
+        private final Map<String, View> formerViews = Map.copyOf(views);
+        private final Map<String, CachedTable> formerTables = Map.copyOf(stored);
+        private final Map<String, String> formerMacros = Map.copyOf(macros);
+        private final Tables formerBase = withoutMacros;
+
+        void restore() {
+            dropped.addAll(stored.values());
+            replace(views, formerViews);
+            replace(stored, formerTables);
+            replace(macros, formerMacros);
+            withoutMacros = formerBase;
+            dropped.removeAll(Set.copyOf(stored.values()));
+            discard(null);
+        }
+
+        void release() {
+            saved.remove(this);
+            closeDropped();
+        }
+    }
+
     private final Map<String, View> views = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, CachedTable> stored = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> macros = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -45,6 +70,11 @@ final class Catalog implements AutoCloseable {
     private final IdentityHashMap<View, Table> resolvedViews = new IdentityHashMap<>();
     private final Set<String> resolvedMacros = new HashSet<>();
     private final Set<String> macrosInProgress = new HashSet<>();
+
+    private final List<Definitions> saved = new ArrayList<>();
+
+    /** Dropped tables keep their rows while a saved state has them. */
+    private final Set<CachedTable> dropped = new LinkedHashSet<>();
 
     private boolean checksDefinitions = true;
     private Tables withoutMacros;
@@ -124,8 +154,29 @@ final class Catalog implements AutoCloseable {
     private void discard(@Nullable CachedTable table) {
         invalidate();
         if (table != null) {
-            table.close();
+            dropped.add(table);
         }
+        closeDropped();
+    }
+
+    private void closeDropped() {
+        for (CachedTable table : List.copyOf(dropped)) {
+            if (saved.stream().noneMatch(state -> state.formerTables.containsValue(table))) {
+                dropped.remove(table);
+                table.close();
+            }
+        }
+    }
+
+    Definitions save() {
+        Definitions state = new Definitions();
+        saved.add(state);
+        return state;
+    }
+
+    private static <T> void replace(Map<String, T> entries, Map<String, T> others) {
+        entries.clear();
+        entries.putAll(others);
     }
 
     private void invalidate() {
@@ -247,6 +298,8 @@ final class Catalog implements AutoCloseable {
     public void close() {
         boolean wasInterrupted = Thread.interrupted();
         try {
+            saved.clear();
+            closeDropped();
             List.copyOf(stored.keySet()).forEach(name -> drop(SqlSession.Kind.TABLE, name));
         } finally {
             if (wasInterrupted) {

@@ -80,6 +80,23 @@ public final class SqlSession implements AutoCloseable {
     /** A row of {@code show tables}. */
     public record TableName(String name) {}
 
+    /** The views, tables, macros and time zone of one moment. It keeps the rows of dropped tables until it is released. */
+    public final class Savepoint {
+        private final Catalog.Definitions definitions = catalog.save();
+        private final ZoneId formerZone = zone;
+
+        private Savepoint() {}
+
+        public void restore() {
+            definitions.restore();
+            zone = formerZone;
+        }
+
+        public void release() {
+            definitions.release();
+        }
+    }
+
     private final Tables tables;
     private final Catalog catalog;
     private ZoneId zone = ZoneOffset.UTC;
@@ -99,6 +116,10 @@ public final class SqlSession implements AutoCloseable {
 
     public ZoneId timeZone() {
         return zone;
+    }
+
+    public Savepoint save() {
+        return new Savepoint();
     }
 
     /** See {@link Catalog#checkDefinitions}. */
