@@ -2,6 +2,7 @@ package io.akkord.array;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.store.ArrayFile;
 import io.akkord.array.store.InputVersions;
 import io.akkord.array.store.Stack;
@@ -48,8 +49,8 @@ public final class ChunkedArrays {
      * the program is killed and makes the same call again, the graph resumes, and a write skips the chunks that are
      * recorded as written.
      *
-     * <p>Repeating a finished call returns its recorded result and writes nothing. Outside of a task, it warns if the
-     * input files have changed or the output was deleted. Another expression or destination under the same name causes a
+     * <p>Repeating a finished call returns its recorded result and writes nothing. It warns if the input files have
+     * changed or the output was deleted. Another expression or destination under the same name causes a
      * {@link io.akkord.api.GraphRejectedException}, so use a different name for each call.
      *
      * <pre>{@code
@@ -167,6 +168,13 @@ public final class ChunkedArrays {
             return run(task);
         }
         T result = run(task);
+        String name = graph;
+        Recorded.value("the output of the graph " + name, () -> warnIfGone(name, directory, output));
+        return result;
+    }
+
+    /** Returns true, which a task records so that its replays do not look again. */
+    private static boolean warnIfGone(String graph, ArrayFile directory, OutputTest output) {
         try {
             if (!output.exists(directory)) {
                 InputVersions.warn(graph, "its output " + directory + " has been deleted");
@@ -174,7 +182,7 @@ public final class ChunkedArrays {
         } catch (IOException e) {
             InputVersions.warn(graph, "its output " + directory + " cannot be checked (" + e.getMessage() + ")");
         }
-        return result;
+        return true;
     }
 
     private <T> T run(Task<T> task) {

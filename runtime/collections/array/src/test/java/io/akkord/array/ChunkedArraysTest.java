@@ -7,6 +7,8 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
@@ -149,5 +151,24 @@ class ChunkedArraysTest {
         }
         arrays.writeNpyStack(numbers().plus(1), at("stack"));
         assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
+    }
+
+    static String sumOnce(String url) {
+        ChunkedArrays own = ChunkedArrays.in(Session.current());
+        Chunked input = own.zarr(url);
+        own.named("copy").writeZarr(input, url + ".copy");
+        return String.valueOf(own.named("sum").compute(input.sum()).element(0));
+    }
+
+    @Test
+    void aTaskThatRepeatsANamedCallWarnsIfItsInputHasChanged() {
+        arrays.writeZarr(numbers(), at("in"));
+        Task<String> job = Task.call(ChunkedArraysTest::sumOnce, at("in")).impure();
+        for (int call = 0; call < 2; call++) {
+            assertThat(Warnings.during(() -> session.compute(job))).isEmpty();
+        }
+
+        arrays.writeZarr(numbers().plus(1), at("in"));
+        assertThat(Warnings.during(() -> session.compute(job))).contains("\"copy\"", "\"sum\"", "have changed");
     }
 }

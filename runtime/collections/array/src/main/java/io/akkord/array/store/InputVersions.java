@@ -8,6 +8,8 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,15 +31,20 @@ public final class InputVersions {
     private InputVersions() {}
 
     /**
-     * Notes the versions before a graph is first submitted, and compares them before it is submitted again. In a task it does
-     * nothing, because a replay is meant to get the earlier result.
+     * Notes the versions before a graph is first submitted, and compares them before it is submitted again. A task does so
+     * only once, because its replays are meant to get the earlier result.
      *
      * @return whether the graph is known to exist
      */
     public static boolean check(Session session, String graph, Task<?> task) {
-        if (CurrentSession.isBound()) {
-            return false;
-        }
+        // A workflow of an earlier release cannot record that it has looked.
+        return (!CurrentSession.isBound() || Recorded.mayChangeCalls())
+                && Recorded.value(
+                        "the inputs of the graph " + graph,
+                        () -> look(RuntimeSession.of(session).unrecorded(), graph, task));
+    }
+
+    private static boolean look(Session session, String graph, Task<?> task) {
         boolean isRepeated = state(session, graph).isPresent();
         Sources sources = Sources.of(List.of(task));
         if (!sources.files().isEmpty()) {
@@ -66,9 +73,11 @@ public final class InputVersions {
         }
     }
 
+    /** A task does not wait for the note, which may need its slot. */
     private static String read(Session session, String note) {
         return state(session, note)
-                        .filter(state -> state == GraphStatus.State.COMPLETED || !state.isFinal())
+                        .filter(state ->
+                                state == GraphStatus.State.COMPLETED || !(state.isFinal() || CurrentSession.isBound()))
                         .isPresent()
                 ? session.attach(note, String.class).await()
                 : UNKNOWN;
