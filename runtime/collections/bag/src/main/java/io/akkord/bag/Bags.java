@@ -1,7 +1,5 @@
 package io.akkord.bag;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.bag.file.Avro;
@@ -96,19 +94,18 @@ public final class Bags {
      * @see #withPartitionBytes
      */
     public Bag<String> lines(String pattern) {
-        return lines(pattern, UTF_8);
+        return read(pattern, TextLines.DETECTED);
     }
 
     /**
-     * Reads lines like {@link #lines(String)}, using the given encoding for files without a byte order mark. Passing
-     * UTF-8 leaves detection enabled.
+     * Reads lines like {@link #lines(String)}, using the given encoding for files without a byte order mark.
      *
      * @param pattern the path or URL of a file or directory, optionally with wildcards; the files are not read until an
      *     action runs
      * @param charset the encoding; bytes that cannot be decoded fail the action with the file name and line
      */
     public Bag<String> lines(String pattern, Charset charset) {
-        return read(pattern, new TextLines(charset.name()));
+        return read(pattern, TextLines.in(charset));
     }
 
     /**

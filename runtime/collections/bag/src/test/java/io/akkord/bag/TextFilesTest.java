@@ -2,10 +2,14 @@ package io.akkord.bag;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
+import io.akkord.bag.file.TextLines;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.storage.Compression;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -112,5 +116,20 @@ class TextFilesTest extends InlineBags {
 
         assertThatThrownBy(() -> session.compute(compaction)).hasMessageContaining("another writer");
         assertThat(bags.lines(out).toList()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aFileIsNotReadInAnotherEncodingIfUtf8WasAskedFor() throws IOException {
+        String file = file("legacy", "Köln\n".getBytes(ISO_8859_1));
+
+        assertThat(bags.lines(file).toList()).containsExactly("Köln");
+        assertThat(failureOf(bags.lines(file, UTF_8))).hasMessageContaining("line 1: character 2 is not UTF-8");
+    }
+
+    @Test
+    void utf8ThatWasAskedForIsStoredAsBeforeInGraphsOfOlderClusterVersions() {
+        ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(3);
+
+        assertThat(codec.encode(TextLines.in(UTF_8))).isEqualTo(codec.encode(TextLines.DETECTED));
     }
 }

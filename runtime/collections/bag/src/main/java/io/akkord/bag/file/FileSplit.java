@@ -1,7 +1,5 @@
 package io.akkord.bag.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.akkord.formats.text.StoredText;
 import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Compression;
@@ -62,17 +60,17 @@ public record FileSplit(StoredFile file, long from, long to) {
                 * (Compression.ofName(file.name()) == Compression.NONE ? 1 : EXPANSION);
     }
 
-    /** @param charset UTF-8 stands for the default, with which the encoding is detected */
-    static StoredText text(Storage storage, StoredFile file, Charset charset) throws IOException {
+    /** @param charset empty if the encoding is to be detected */
+    static StoredText text(Storage storage, StoredFile file, Optional<Charset> charset) throws IOException {
         try {
-            return new StoredText(storage, file, charset.equals(UTF_8) ? Optional.empty() : Optional.of(charset));
+            return new StoredText(storage, file, charset);
         } catch (UnreadableText e) {
             throw new IOException(e.describe(Location.of(file.url()).toString(), ENCODING_ADVICE));
         }
     }
 
     /** The text of this split's file. The first split of a file reports a guess. */
-    StoredText text(Storage storage, Charset charset) throws IOException {
+    StoredText text(Storage storage, Optional<Charset> charset) throws IOException {
         StoredText text = text(storage, file, charset);
         if (from == 0) {
             text.encoding().logGuess(Location.of(file.url()).toString());

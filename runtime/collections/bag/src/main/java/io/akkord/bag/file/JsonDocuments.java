@@ -1,7 +1,5 @@
 package io.akkord.bag.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -15,13 +13,14 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** JSON values one after the other, of which arrays stand for their elements. One record is in memory at a time. */
 public record JsonDocuments<T>(RecordType<T> type) implements Format<T> {
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        StoredText file = split.text(storage, UTF_8);
+        StoredText file = split.text(storage, Optional.empty());
         TextEncoding encoding = file.encoding();
         InputStream text =
                 scope.closing(encoding.toUtf8(file.open(0, split.file().size()), "it is not " + encoding.charset()));

@@ -1,7 +1,5 @@
 package io.akkord.bag.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.akkord.bag.flow.Feed;
@@ -11,6 +9,7 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.Optional;
 
 /** Each line that is not blank is one JSON value. */
 public record JsonLines<T>(RecordType<T> type) implements Format<T> {
@@ -18,12 +17,12 @@ public record JsonLines<T>(RecordType<T> type) implements Format<T> {
 
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
-        return FileSplit.text(storage, file, UTF_8).isSeekable();
+        return FileSplit.text(storage, file, Optional.empty()).isSeekable();
     }
 
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        LineReader lines = new LineReader(split.text(storage, UTF_8), split, scope);
+        LineReader lines = new LineReader(split.text(storage, Optional.empty()), split, scope);
         return Feed.map(Feed.filter(lines, line -> !line.isBlank()), line -> parse(line, lines));
     }
 
