@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 final class RecordDeserializer extends BeanDeserializer {
 
     /** Objects whose field names are data must not fill the heap. */
-    private static final int MAX_REMEMBERED_NAMES = 4096;
+    static final int MAX_REMEMBERED_NAMES = 4096;
 
     /** Such a field often stands beside the plain one, and must not take its place in the objects that lack it. */
     private static final Pattern QUALIFIED = Pattern.compile("^[_@$]|[%#]");
@@ -37,6 +37,7 @@ final class RecordDeserializer extends BeanDeserializer {
     private record Similar(SettableBeanProperty component, String field, TokenBuffer value) {}
 
     private final Map<String, List<String>> componentsByField = new ConcurrentHashMap<>();
+    private final Misspellings misspellings = new Misspellings();
 
     private RecordDeserializer(BeanDeserializer standard) {
         super(standard);
@@ -62,6 +63,7 @@ final class RecordDeserializer extends BeanDeserializer {
         }
         PropertyValueBuffer values = _propertyBasedCreator.startBuilding(parser, context, null);
         List<Similar> similar = new ArrayList<>();
+        List<Misspellings.Suspect> suspects = new ArrayList<>();
         for (; parser.hasToken(JsonToken.FIELD_NAME); parser.nextToken()) {
             String field = parser.currentName();
             parser.nextToken();
@@ -69,6 +71,11 @@ final class RecordDeserializer extends BeanDeserializer {
             if (exact != null && !isIgnored(field)) {
                 values.assignParameter(exact, _deserializeWithErrorWrapping(parser, context, exact));
             } else if (componentsLike(field).isEmpty()) {
+                if (!isIgnored(field)) {
+                    misspellings
+                            .suspects(field, _propertyBasedCreator.properties())
+                            .forEach(suspects::add);
+                }
                 parser.skipChildren();
             } else {
                 TokenBuffer value = context.bufferAsCopyOfValue(parser);
@@ -80,6 +87,7 @@ final class RecordDeserializer extends BeanDeserializer {
         if (!similar.isEmpty()) {
             assignSimilar(similar, values, context);
         }
+        misspellings.warnOfEmpty(suspects, values, handledType());
         return _propertyBasedCreator.build(context, values);
     }
 
