@@ -9,6 +9,7 @@ import io.akkord.storage.store.Unavailable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -27,13 +27,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.opendal.AsyncOperator;
 import org.apache.opendal.ListOptions;
 import org.apache.opendal.Metadata;
 import org.apache.opendal.OpenDALException;
 import org.apache.opendal.Operator;
 import org.apache.opendal.WriteOptions;
-import org.apache.opendal.layer.RetryLayer;
 
 /** Single requests to a bucket. Each can be interrupted and has a time limit, neither of which OpenDAL has. */
 final class Bucket {
@@ -44,21 +42,6 @@ final class Bucket {
     /** A listing is one call, however many pages it has. */
     private static final int LISTING_TIMEOUTS = 10;
 
-    /** None is closed when its credentials expire, because a request that timed out may still use its native memory. */
-    private static final Map<Service, Operators> OPEN = new ConcurrentHashMap<>();
-
-    /**
-     * Both operators block, because OpenDAL's asynchronous calls never release the JNI references to their results, so
-     * everything that they read or list stays on the heap. Only the second operator repeats a request, such as one part.
-     */
-    private record Operators(Operator plain, Operator forParts) {
-        static Operators of(Service service) {
-            AsyncOperator base = AsyncOperator.of(service.kind(), service.options());
-            return new Operators(
-                    base.blocking(), base.layer(RetryLayer.builder().build()).blocking());
-        }
-    }
-
     private final Service service;
     private final Duration timeout;
 
@@ -66,16 +49,16 @@ final class Bucket {
         this.service = service;
         this.timeout = timeout;
         // This makes no request, but reports a missing library or a wrong option.
-        operators(service);
+        operators(service.options());
     }
 
     private Operators operators() throws IOException {
-        return operators(service.withCurrentKeys());
+        return operators(service.withCurrentKeys().options());
     }
 
-    private static Operators operators(Service service) throws IOException {
+    private Operators operators(Map<String, String> options) throws IOException {
         try {
-            return OPEN.computeIfAbsent(service, Operators::of);
+            return Operators.of(service, options);
         } catch (OpenDALException e) {
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new IOException(service + " cannot be used: " + service.withoutSecrets(why));
@@ -212,18 +195,18 @@ final class Bucket {
     boolean putByParts(Location file, Spool content, Retries.Call<Boolean> mayComplete) throws IOException {
         int partBytes = Math.toIntExact(Math.max(Spool.MEMORY_BYTES, content.size() / MOST_PARTS));
         String key = key(file);
-        Operator forParts = operators().forParts;
-        OutputStream out = aside(file, 0, () -> forParts.createOutputStream(key, partBytes));
+        Operators operators = operators();
+        OutputStream out = aside(operators, file, 0, () -> operators.forParts.createOutputStream(key, partBytes));
         InputStream in = content.rewind();
         for (long sent = 0; sent < content.size(); sent += partBytes) {
             byte[] part = in.readNBytes(partBytes);
-            aside(file, partBytes, () -> {
+            aside(operators, file, partBytes, () -> {
                 out.write(part);
                 return out;
             });
         }
         return mayComplete.call()
-                && aside(file, 2L * partBytes, () -> {
+                && aside(operators, file, 2L * partBytes, () -> {
                     out.close();
                     return true;
                 });
@@ -253,23 +236,29 @@ final class Bucket {
         }
     }
 
-    private <T> T aside(Location file, long bytes, Callable<T> blocking) throws IOException {
-        return await(blocking, writing(file), timeFor(bytes));
+    private <T> T aside(Operators used, Location file, long bytes, Callable<T> blocking) throws IOException {
+        return await(used, blocking, writing(file), timeFor(bytes));
     }
 
     private <T> T query(Function<Operator, T> call, Refusal refusal, Duration limit) throws IOException {
-        Operator plain = operators().plain;
-        return await(() -> call.apply(plain), refusal, limit);
+        Operators used = operators();
+        return await(used, () -> call.apply(used.plain), refusal, limit);
     }
 
     private void change(Consumer<Operator> call, Refusal refusal, Duration limit) throws IOException {
-        Operator plain = operators().plain;
-        await(Executors.callable(() -> call.accept(plain)), refusal, limit);
+        Operators used = operators();
+        await(used, Executors.callable(() -> call.accept(used.plain)), refusal, limit);
     }
 
     /** A call that is given up keeps its thread until the server answers or the connection breaks. */
-    private <T> T await(Callable<T> blocking, Refusal refusal, Duration limit) throws IOException {
-        FutureTask<T> answer = new FutureTask<>(blocking);
+    private <T> T await(Operators used, Callable<T> blocking, Refusal refusal, Duration limit) throws IOException {
+        FutureTask<T> answer = new FutureTask<>(() -> {
+            try {
+                return blocking.call();
+            } finally {
+                Reference.reachabilityFence(used);
+            }
+        });
         DaemonThreads.start("akkord-bucket-request", answer);
         try {
             return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
