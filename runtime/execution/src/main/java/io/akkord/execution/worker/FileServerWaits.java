@@ -1,6 +1,7 @@
 package io.akkord.execution.worker;
 
 import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.client.GraphNames;
 import io.akkord.storage.store.Location;
@@ -38,9 +39,7 @@ final class FileServerWaits extends OutageWaits {
         Optional<String> step = worker.bodies(graph)
                 .flatMap(bodies -> bodies.spec(0).program().query())
                 .map(QueryLabel::step);
-        return step.filter(PLANNING::contains).isPresent()
-                ? hasAnswered && isNamed
-                : hasAnswered || isNamed || step.isPresent();
+        return step.filter(PLANNING::contains).isPresent() ? hasAnswered : hasAnswered || isNamed || step.isPresent();
     }
 
     @Override
@@ -58,7 +57,7 @@ final class FileServerWaits extends OutageWaits {
         try {
             return call.call();
         } catch (Unavailable e) {
-            throw new StoreAwayException(about + " cannot be reached: " + e.getMessage(), e);
+            throw new StoreAwayException(StallReason.FILE_SERVER + about + " cannot be reached: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,7 +21,8 @@ class ReplacementClaimTest {
     @BeforeEach
     void start() throws IOException {
         server = new MockS3();
-        store = (FlatStore) BucketStore.of(S3.service(file.authority(), Variables.OF_PROCESS), Variables.OF_PROCESS, null);
+        store = (FlatStore)
+                BucketStore.of(S3.service(file.authority(), Variables.OF_PROCESS), Variables.OF_PROCESS, null);
         store.write(file, out -> out.write(0), false);
         seen = store.file(file).orElseThrow();
     }

@@ -98,7 +98,7 @@ class BucketOutagesTest {
 
         GraphStatus status = Results.await(run.status());
         assertThat(status.state().isFinal()).isFalse();
-        assertThat(status.message().orElseThrow()).contains(SALES, bucket.endpoint(), "503");
+        assertThat(status.message().orElseThrow()).contains("waits for a file", SALES, bucket.endpoint(), "503");
         refuse(0, request -> true);
         assertThat(run.await()).isEqualTo(8);
     }
@@ -126,11 +126,11 @@ class BucketOutagesTest {
     }
 
     @Test
-    void planningForAClientGivesUp() {
+    void planningWaitsForAServerThatHasAnswered() {
         assertThat(tables.csv(SALES).count()).isEqualTo(1);
         refuse(LONG_OUTAGE, request -> true);
 
-        assertThatThrownBy(() -> tables.csv(SALES).count()).hasMessageContaining("gave up after");
+        assertThat(tables.csv(SALES).count()).isEqualTo(1);
     }
 
     @Test

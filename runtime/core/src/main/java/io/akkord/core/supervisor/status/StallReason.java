@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 
 /** Says why a graph that has not ended does not move, as far as its supervisor knows. */
 public final class StallReason {
+    /** Begins a worker's reason if it waits for a user's file. */
+    public static final String FILE_SERVER = "the server of ";
 
     private static final int NAMED = 5;
 
@@ -49,11 +51,12 @@ public final class StallReason {
         return sessions.adoptedCount() == 0 ? Optional.of(unanswered()) : Optional.empty();
     }
 
-    /** Why a worker is repeating an access to the checkpoint store. */
+    /** Why a worker is repeating an access to the checkpoint store, or to the server of a task's files. */
     public Optional<String> storeWait() {
         for (WorkerSession session : sessions.used()) {
             if (!session.storeWait.isEmpty()) {
-                return Optional.of("waits for the checkpoint store on " + session.info.node() + ": " + session.storeWait
+                String store = session.storeWait.startsWith(FILE_SERVER) ? "a file" : "the checkpoint store";
+                return Optional.of("waits for " + store + " on " + session.info.node() + ": " + session.storeWait
                         + ". The graph resumes when the store can be used");
             }
         }
