@@ -14,6 +14,7 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Partition;
+import io.akkord.storage.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.awt.image.BufferedImage;
@@ -194,11 +195,11 @@ class DatasetsTest {
         Runnable create =
                 () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
         create.run();
-        assertThat(Warnings.during(create)).isEmpty();
+        assertThat(Warnings.during(create::run)).isEmpty();
 
         arrays.writeZarr(Create.ones(4, 2).plus(1), folder.toString());
 
-        assertThat(Warnings.during(create)).contains("have changed");
+        assertThat(Warnings.during(create::run)).contains("have changed");
     }
 
     @Test

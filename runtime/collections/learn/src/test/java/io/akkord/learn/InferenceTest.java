@@ -13,6 +13,7 @@ import io.akkord.learn.convert.FeatureMatch;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predicted;
+import io.akkord.storage.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.io.IOException;

@@ -22,6 +22,7 @@ import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.prepare.Steps;
 import io.akkord.learn.tree.Boosting;
+import io.akkord.storage.testkit.Warnings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.TaskFailedException;
+import io.akkord.storage.testkit.Warnings;
 import io.akkord.stream.file.Folder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.storage.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.akkord.stream.Warnings;
+import io.akkord.storage.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.value.StreamException;

@@ -1,4 +1,4 @@
-package io.akkord.image;
+package io.akkord.storage.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -10,12 +10,12 @@ import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Collects what the library logs while something runs. */
+/** Collects the warnings that the collections and the storage log while something runs. */
 public final class Warnings {
     private Warnings() {}
 
     public static String during(ThrowingCallable work) {
-        Logger logger = Logger.getLogger("io.akkord.image");
+        Logger logger = Logger.getLogger("io.akkord");
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         StreamHandler handler = new StreamHandler(text, new SimpleFormatter());
         handler.setLevel(Level.WARNING);
