@@ -1,6 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.value.bytes.ByteWriter;
 import io.akkord.execution.value.convert.BoundValues;
 import io.akkord.execution.value.convert.Converter;
 import io.akkord.execution.value.layout.Classless;
@@ -65,7 +66,7 @@ final class ConvertedForm implements Form {
         Object stored;
         try {
             stored = converter.store().apply(value, collection -> KeyOrder.arranged(out, collection));
-        } catch (Unencodable | ValueWriter.TooLarge e) {
+        } catch (Unencodable | ByteWriter.TooLarge e) {
             throw e;
         } catch (RuntimeException | LinkageError e) {
             throw new Unencodable(type.getName() + " cannot be encoded, because "

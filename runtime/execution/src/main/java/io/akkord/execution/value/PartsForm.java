@@ -1,6 +1,9 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Parts;
+import io.akkord.execution.value.bytes.ByteSink;
+import io.akkord.execution.value.bytes.ByteWriter;
+import io.akkord.execution.value.bytes.Outline;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.io.IOException;
@@ -49,7 +52,7 @@ public final class PartsForm {
         }
 
         public ValueCodec.Digest writeTo(OutputStream stream) throws IOException {
-            return ByteSink.into(stream, source);
+            return ValueDigest.into(stream, source);
         }
     }
 
@@ -130,16 +133,16 @@ public final class PartsForm {
     }
 
     private static Part kept(ValueWriter outer, @Nullable Object value, long room) {
-        Outline outline = outer.apart(value, ValueWriter.keeping((int) Math.max(0, room)))
-                .toOutline()
-                .asPart();
+        Outline plain =
+                outer.apart(value, ValueWriter.keeping((int) Math.max(0, room))).toOutline();
+        Outline outline = plain.gaps().isEmpty() ? plain : plain.behind(Tags.WITH_BLOBS);
         return new Part(outline::drainTo, outline.bytes().length);
     }
 
     private static Part keptOrStreamed(ValueWriter outer, @Nullable Object value, long room) {
         try {
             return room > 0 ? kept(outer, value, room) : streamed(outer, value);
-        } catch (ValueWriter.TooLarge e) {
+        } catch (ByteWriter.TooLarge e) {
             return streamed(outer, value);
         }
     }

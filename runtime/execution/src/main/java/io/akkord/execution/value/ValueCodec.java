@@ -7,6 +7,9 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.bytes.ByteSink;
+import io.akkord.execution.value.bytes.ByteWriter;
+import io.akkord.execution.value.bytes.Outline;
 import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.convert.Serializers;
 import io.akkord.execution.value.layout.Layout;
@@ -235,7 +238,7 @@ public final class ValueCodec {
         out.refuse(instances);
         try {
             write(out, value, path);
-        } catch (ValueWriter.TooLarge e) {
+        } catch (ByteWriter.TooLarge e) {
             throw new OperationRefusedException(
                     path.get() + ": the value has more than 2 GiB when encoded, which only the result of a task"
                             + " may have; create it in a task, or split it");
@@ -266,7 +269,7 @@ public final class ValueCodec {
         ValueWriter out = withLayouts(ValueWriter.keeping(limit));
         try {
             write(out, value, () -> rootOf(value));
-        } catch (ValueWriter.TooLarge e) {
+        } catch (ByteWriter.TooLarge e) {
             return null;
         }
         return out.overLimit() ? null : out;
@@ -295,7 +298,7 @@ public final class ValueCodec {
      * @throws IOException from the stream
      */
     public Digest encodeTo(@Nullable Object value, OutputStream stream) throws IOException {
-        return ByteSink.into(stream, drain -> drain(value, drain));
+        return ValueDigest.into(stream, drain -> drain(value, drain));
     }
 
     private void drain(@Nullable Object value, ByteSink drain) {
@@ -347,7 +350,7 @@ public final class ValueCodec {
      * @throws IOException from the stream
      */
     public @Nullable Object decode(InputStream stream, long length) throws IOException {
-        ValueReader in = new ValueReader(stream, length, classes);
+        ValueReader in = new ValueReader(stream, length, Map.of(), classes);
         try {
             return decodeForeign(in);
         } catch (UndecodableException | NotAllowedException e) {
@@ -382,7 +385,7 @@ public final class ValueCodec {
     }
 
     private @Nullable Object copyInPieces(@Nullable Object value) {
-        ByteSink.Pieces pieces = new ByteSink.Pieces();
+        KeptPieces pieces = new KeptPieces();
         drain(value, pieces);
         return decode(pieces.reader(present));
     }

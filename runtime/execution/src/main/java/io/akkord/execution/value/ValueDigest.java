@@ -2,8 +2,13 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
 import io.akkord.api.scratch.ScratchFile;
+import io.akkord.execution.value.bytes.ByteSink;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,6 +28,24 @@ public final class ValueDigest implements ByteSink {
     private int throughBlob;
     private long size;
     private boolean hasBlobs;
+
+    /** Writes to a stream what a source gives its drain, and says what that was. */
+    static ValueCodec.Digest into(OutputStream stream, Consumer<ByteSink> source) throws IOException {
+        ValueDigest measure = new ValueDigest();
+        try {
+            source.accept((bytes, from, length) -> {
+                measure.take(bytes, from, length);
+                try {
+                    stream.write(bytes, from, length);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return measure.digest();
+    }
 
     @Override
     public void take(byte[] bytes, int from, int length) {

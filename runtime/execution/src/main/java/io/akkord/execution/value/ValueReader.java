@@ -1,7 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
-import io.akkord.api.scratch.ScratchException;
+import io.akkord.execution.value.bytes.ByteReader;
 import io.akkord.execution.value.convert.Converter;
 import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.layout.Classless;
@@ -13,15 +13,7 @@ import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
-import java.io.ByteArrayInputStream;
-import java.io.EOFException;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -34,35 +26,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the pieces that {@link ValueWriter} wrote, from an array or, through a window, from a stream. Every length is checked against the bytes that are left, and every
- * element of a container takes at least one byte of its own, so that hostile bytes never lead to a large allocation.
- * Used by one thread.
+ * Reads the values that a {@link ValueWriter} wrote, and keeps what they say about their classes and their enclosing objects. Used by
+ * one thread.
  */
-final class ValueReader {
-
-    /** Takes {@code count} elements out of the buffer, the first of which is number {@code from}. */
-    interface Piece {
-        void copy(ByteBuffer elements, int from, int count);
-    }
-
+final class ValueReader extends ByteReader {
     private static final int MAX_NAME = 1024;
-    private static final int WINDOW = 64 * 1024;
 
-    private final @Nullable InputStream stream;
     private final ClassFinder classes;
-    private byte[] bytes;
-    private int at;
-    private int end;
-    /** Bytes that the stream still has. */
-    private long rest;
-    /** Bytes that have left the window. */
-    private long before;
-
     private int depth;
-    private long elementsLeft;
     private @Nullable StoredType[] types = new StoredType[4];
     private int typeCount;
-    private Map<Long, Blob> leftOut = Map.of();
     private Map<Integer, Layout> layouts = Map.of();
 
     /** Above 0 while classes must be as they were. Libraries place and group objects by their bytes or their components. */
@@ -82,27 +55,13 @@ final class ValueReader {
     private @Nullable MemberFilter classless;
 
     ValueReader(byte[] bytes, int from, int end, ClassFinder classes) {
-        this.bytes = bytes;
-        this.at = from;
-        this.end = end;
+        super(bytes, from, end);
         this.classes = classes;
-        this.elementsLeft = (long) end - from;
-        this.stream = null;
     }
 
-    /** Reads {@code length} bytes of a stream, which are believed to come; its failures are unchecked. */
-    ValueReader(InputStream stream, long length, ClassFinder classes) {
-        this.bytes = new byte[(int) Math.min(length, WINDOW)];
-        this.stream = stream;
-        this.rest = length;
+    ValueReader(InputStream stream, long length, Map<Long, Blob> leftOut, ClassFinder classes) {
+        super(stream, length, leftOut);
         this.classes = classes;
-        this.elementsLeft = length;
-    }
-
-    /** The bytes of these blobs are left out, at these positions. */
-    ValueReader with(Map<Long, Blob> blobs) {
-        leftOut = blobs;
-        return this;
     }
 
     ValueReader with(Converters all) {
@@ -385,205 +344,6 @@ final class ValueReader {
         types = outer;
         typeCount = outerCount;
         return value;
-    }
-
-    /** Bytes that it has not taken from its stream. */
-    long unread() {
-        return rest;
-    }
-
-    boolean atEnd() {
-        return left() == 0;
-    }
-
-    private long left() {
-        return end - at + rest;
-    }
-
-    UndecodableException damaged(String reason) {
-        return new UndecodableException(
-                "damaged value, at byte " + (before + at) + " before " + (before + end + rest) + ": " + reason);
-    }
-
-    int oneByte() {
-        need(1);
-        return bytes[at++];
-    }
-
-    long unsigned() {
-        long value = 0;
-        for (int shift = 0; shift < 64; shift += 7) {
-            int next = oneByte();
-            value |= (long) (next & 0x7F) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw damaged("a number has more than ten bytes");
-    }
-
-    long signed() {
-        long value = unsigned();
-        return (value >>> 1) ^ -(value & 1);
-    }
-
-    /** A signed number within a range. */
-    long signed(long least, long most) {
-        long value = signed();
-        if (value < least || value > most) {
-            throw damaged("the number " + value + " is not from " + least + " to " + most);
-        }
-        return value;
-    }
-
-    int signedInt() {
-        return (int) signed(Integer.MIN_VALUE, Integer.MAX_VALUE);
-    }
-
-    int fixedInt() {
-        need(4);
-        int value = 0;
-        for (int shift = 0; shift < 32; shift += 8) {
-            value |= (bytes[at++] & 0xFF) << shift;
-        }
-        return value;
-    }
-
-    long fixedLong() {
-        need(8);
-        long value = 0;
-        for (int shift = 0; shift < 64; shift += 8) {
-            value |= (long) (bytes[at++] & 0xFF) << shift;
-        }
-        return value;
-    }
-
-    /** Has at least so many bytes in the window, at most {@link #WINDOW}. */
-    private void need(int count) {
-        if (count <= end - at) {
-            return;
-        }
-        if (count > left()) {
-            throw damaged("it ends early");
-        }
-        System.arraycopy(bytes, at, bytes, 0, end - at);
-        before += at;
-        end -= at;
-        at = 0;
-        while (end < count) {
-            end += read(bytes, end, bytes.length - end);
-        }
-    }
-
-    private int read(byte[] to, int from, int most) {
-        try {
-            int read = Objects.requireNonNull(stream).read(to, from, (int) Math.min(most, rest));
-            if (read < 0) {
-                throw new EOFException("the stream ended " + rest + " bytes early");
-            }
-            rest -= read;
-            return read;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** The next bytes, straight into an array of their own. */
-    private byte[] take(int length) {
-        if (length <= end - at) {
-            at += length;
-            return Arrays.copyOfRange(bytes, at - length, at);
-        }
-        byte[] taken = new byte[length];
-        int size = end - at;
-        System.arraycopy(bytes, at, taken, 0, size);
-        before += length - size;
-        at = end;
-        while (size < length) {
-            size += read(taken, size, length - size);
-        }
-        return taken;
-    }
-
-    /** The number of elements that follow, of {@code width} bytes each. */
-    int length(int width) {
-        long length = checked(unsigned(), width);
-        if (length > Integer.MAX_VALUE) {
-            throw damaged("a length of " + length + " is more than an array can have");
-        }
-        return (int) length;
-    }
-
-    private long checked(long length, int width) {
-        if (length < 0 || length > left() / width) {
-            throw damaged("a length of " + length + " is more than the bytes that are left");
-        }
-        return length;
-    }
-
-    /** The number of values that follow; all containers of one value together have no more elements than bytes. */
-    int count() {
-        int count = length(1);
-        elementsLeft -= count;
-        if (elementsLeft < 0) {
-            throw damaged("there are more elements than bytes");
-        }
-        return count;
-    }
-
-    /** The next {@code length} elements of {@code width} bytes each, little-endian, in pieces. */
-    void elements(int length, int width, Piece piece) {
-        for (int from = 0; from < length; ) {
-            need(width);
-            int count = Math.min(length - from, (end - at) / width);
-            ByteBuffer elements =
-                    ByteBuffer.wrap(bytes, at, count * width).slice().order(ByteOrder.LITTLE_ENDIAN);
-            piece.copy(elements, from, count);
-            at += count * width;
-            from += count;
-        }
-    }
-
-    byte[] bytes() {
-        return take(length(1));
-    }
-
-    /** Of an array it stays in memory: literals and what lambdas have captured outlive the task that decodes them. */
-    Blob blob() {
-        long size = unsigned();
-        Blob known = leftOut.get(before + at);
-        if (known != null) {
-            return known;
-        }
-        long length = checked(size, 1);
-        if (stream == null) {
-            return Blob.of(take((int) length));
-        }
-        int inWindow = (int) Math.min(length, end - at);
-        InputStream all = new SequenceInputStream(new ByteArrayInputStream(bytes, at, inWindow), stream);
-        at += inWindow;
-        before += length - inWindow;
-        rest -= length - inWindow;
-        try {
-            return Blob.read(all, length);
-        } catch (ScratchException e) {
-            // As a broken stream it would have a good result made again, without end.
-            throw UndecodableException.permanent(String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    String text() {
-        return text(length(1));
-    }
-
-    private String text(int length) {
-        if (length > end - at) {
-            return new String(take(length), StandardCharsets.UTF_8);
-        }
-        at += length;
-        return new String(bytes, at - length, length, StandardCharsets.UTF_8);
     }
 
     /** The class of a name that was read; it must be allowed as a value. */

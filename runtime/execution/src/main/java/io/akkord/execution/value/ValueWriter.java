@@ -1,12 +1,13 @@
 package io.akkord.execution.value;
 
-import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.bytes.ByteSink;
+import io.akkord.execution.value.bytes.ByteWriter;
 import io.akkord.execution.value.convert.Converter;
 import io.akkord.execution.value.convert.Converters;
 import io.akkord.execution.value.layout.Layout;
@@ -14,10 +15,7 @@ import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.type.Notices;
 import io.akkord.execution.value.type.Supertypes;
 import io.akkord.execution.value.type.Unencodable;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,24 +24,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends primitive pieces of an encoded value. Either the bytes are kept, up to a limit above which {@link TooLarge}
- * ends the encoding, or they are drained in pieces and never held together. Used by one thread.
+ * Writes one value in the format of a cluster version, and keeps what it has said about the value's classes and their enclosing
+ * objects. Used by one thread.
  */
-final class ValueWriter implements ByteSink {
-    /** Copies {@code count} elements from {@code from} into the buffer. */
-    interface Piece {
-        void copy(ByteBuffer to, int from, int count);
-    }
-
-    /** The value has more bytes than the limit; thrown without a stack trace. */
-    static final class TooLarge extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private TooLarge() {
-            super("more bytes than the limit", null, false, false);
-        }
-    }
-
+final class ValueWriter extends ByteWriter {
     /** Where the {@link Layout}s of a value's classes are written. */
     enum Layouts {
         NOWHERE,
@@ -55,17 +39,7 @@ final class ValueWriter implements ByteSink {
 
     static final int MAX_DEPTH = 500;
     static final int MAX_TYPES = 64;
-    private static final int MAX_ARRAY = Integer.MAX_VALUE - 8;
-    private static final int SLACK = 64;
-    private static final int LONGEST_TEXT_IN_PLACE = 48;
-    private static final int DRAINED_PIECE = 64 * 1024;
-    /** Few enough to be still in the processor's cache when the drain comes to them a second time. */
-    private static final int PIECE_IN_PLACE = 128 * 1024;
 
-    private int limit;
-    private final @Nullable ByteSink drain;
-    private byte[] bytes;
-    private int size;
     private int depth;
     private Layouts layouts = Layouts.NOWHERE;
     private int clusterVersion = ClusterVersion.NEWEST;
@@ -82,24 +56,25 @@ final class ValueWriter implements ByteSink {
 
     private @Nullable Set<Class<?>> stateClasses;
     private @Nullable List<Object> types;
-    private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
     private ProgramInstances refused = NamedInstances.NONE;
 
-    private ValueWriter(int capacity, int limit, @Nullable ByteSink drain) {
-        this.bytes = new byte[capacity];
-        this.limit = limit;
-        this.drain = drain;
+    private ValueWriter(int limit) {
+        super(limit);
+    }
+
+    private ValueWriter(ByteSink drain) {
+        super(drain);
     }
 
     /** Keeps at most {@code limit} bytes. */
     static ValueWriter keeping(int limit) {
-        return new ValueWriter(64, Math.min(limit, MAX_ARRAY - SLACK), null);
+        return new ValueWriter(limit);
     }
 
     /** Hands the bytes on in pieces of at most 128 KiB; {@link #finish} hands on the last. */
     static ValueWriter draining(ByteSink drain) {
-        return new ValueWriter(64, DRAINED_PIECE, drain);
+        return new ValueWriter(drain);
     }
 
     ValueWriter forCluster(int version) {
@@ -220,8 +195,9 @@ final class ValueWriter implements ByteSink {
         return with(Layouts.AT_FIRST_USE);
     }
 
-    byte[] toBytes() {
-        byte[] value = gaps == null ? kept() : toOutline().toBytes();
+    @Override
+    public byte[] toBytes() {
+        byte[] value = super.toBytes();
         if (layouts != Layouts.IN_FRONT || described == null) {
             return value;
         }
@@ -229,67 +205,6 @@ final class ValueWriter implements ByteSink {
         described.forEach(whole::writeLayout);
         whole.raw(value);
         return whole.toBytes();
-    }
-
-    Outline toOutline() {
-        return new Outline(kept(), gaps == null ? List.of() : gaps);
-    }
-
-    private byte[] kept() {
-        return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
-    }
-
-    void finish() {
-        flush();
-    }
-
-    private void flush() {
-        if (drain != null && size > 0) {
-            drain.take(bytes, 0, size);
-            size = 0;
-        }
-    }
-
-    /** Makes room for {@code more} bytes, at most 64. */
-    private void reserve(int more) {
-        if (more > bytes.length - size) {
-            if (drain != null && bytes.length >= DRAINED_PIECE) {
-                flush();
-            } else {
-                grow((long) size + more);
-            }
-        }
-    }
-
-    /** Says that {@code more} bytes follow, so that the end is known early and the buffer grows once. */
-    private void expect(long more) {
-        if (size + more > bytes.length && (drain == null || bytes.length < DRAINED_PIECE)) {
-            grow(drain == null ? size + more : Math.min(size + more, DRAINED_PIECE));
-        }
-    }
-
-    /** What is reserved may be a little more than what is written, so this is lenient and {@link #overLimit} exact. */
-    private void grow(long needed) {
-        long most = (long) limit + SLACK;
-        if (needed > most) {
-            throw new TooLarge();
-        }
-        bytes = Arrays.copyOf(bytes, (int) Math.max(needed, Math.min(2L * bytes.length, most)));
-    }
-
-    /** Whether more bytes were written than the limit allows. */
-    boolean overLimit() {
-        return size > limit;
-    }
-
-    /** Whether it hands its bytes on, and so has no limit. */
-    boolean isDraining() {
-        return drain != null;
-    }
-
-    /** The bytes that a writer which keeps them may still take. */
-    int room() {
-        return limit - size;
     }
 
     /** Writes a value into a new writer, so that it can be read without what stands before it here. */
@@ -302,9 +217,7 @@ final class ValueWriter implements ByteSink {
         own.refused = refused;
         Forms.write(own, value);
         own.finish();
-        if (own.overLimit()) {
-            throw new TooLarge();
-        }
+        own.requireWithinLimit();
         return own;
     }
 
@@ -318,137 +231,6 @@ final class ValueWriter implements ByteSink {
 
     void leave() {
         depth--;
-    }
-
-    void oneByte(int value) {
-        reserve(1);
-        bytes[size++] = (byte) value;
-    }
-
-    void unsigned(long value) {
-        reserve(10);
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            bytes[size++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        bytes[size++] = (byte) rest;
-    }
-
-    void signed(long value) {
-        unsigned((value << 1) ^ (value >> 63));
-    }
-
-    /** Says early that so many values follow, each of at least one byte. */
-    void expectValues(int count) {
-        expect(count);
-    }
-
-    /** The number of values that follow. */
-    void count(int value) {
-        expect(value);
-        unsigned(value);
-    }
-
-    void fixedInt(int value) {
-        reserve(4);
-        for (int shift = 0; shift < 32; shift += 8) {
-            bytes[size++] = (byte) (value >>> shift);
-        }
-    }
-
-    void fixedLong(long value) {
-        reserve(8);
-        for (int shift = 0; shift < 64; shift += 8) {
-            bytes[size++] = (byte) (value >>> shift);
-        }
-    }
-
-    /** Bytes without their length. */
-    void raw(byte[] values) {
-        take(values, 0, values.length);
-    }
-
-    @Override
-    public void take(byte[] values, int start, int length) {
-        if (length <= bytes.length - size) {
-            System.arraycopy(values, start, bytes, size, length);
-            size += length;
-            return;
-        }
-        if (drain == null || length < DRAINED_PIECE) {
-            elements(length, 1, (to, from, count) -> to.put(values, start + from, count));
-            return;
-        }
-        flush();
-        for (long from = 0; from < length; from += PIECE_IN_PLACE) {
-            drain.take(values, start + (int) from, (int) Math.min(PIECE_IN_PLACE, length - from));
-        }
-    }
-
-    /** Length and bytes. */
-    void blob(Blob blob) {
-        unsigned(blob.size());
-        take(blob);
-    }
-
-    /** A large one is not read here; it counts against the limit all the same. */
-    @Override
-    public void take(Blob blob) {
-        if (blob.size() <= Blob.SMALL_BYTES) {
-            ByteSink.super.take(blob);
-        } else if (drain != null) {
-            flush();
-            drain.take(blob);
-        } else if (blob.size() > limit - size) {
-            throw new TooLarge();
-        } else {
-            limit -= (int) blob.size();
-            gaps = gaps == null ? new ArrayList<>() : gaps;
-            gaps.add(new Outline.Gap(size, blob));
-        }
-    }
-
-    /** Elements of {@code width} bytes each, little-endian, without their number. */
-    void elements(int length, int width, Piece piece) {
-        expect((long) length * width);
-        int from = 0;
-        while (from < length) {
-            if (bytes.length - size < width) {
-                flush();
-            }
-            int count = Math.min(length - from, (bytes.length - size) / width);
-            ByteBuffer to = ByteBuffer.wrap(bytes, size, count * width).slice().order(ByteOrder.LITTLE_ENDIAN);
-            piece.copy(to, from, count);
-            size += count * width;
-            from += count;
-        }
-    }
-
-    /** Length in bytes and UTF-8. The text has no lone surrogates. */
-    void text(String value) {
-        if (value.length() <= LONGEST_TEXT_IN_PLACE && asciiInPlace(value)) {
-            return;
-        }
-        expect(value.length());
-        byte[] encoded = value.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        unsigned(encoded.length);
-        raw(encoded);
-    }
-
-    private boolean asciiInPlace(String value) {
-        int length = value.length();
-        reserve(length + 1);
-        bytes[size] = (byte) length;
-        for (int i = 0; i < length; i++) {
-            char c = value.charAt(i);
-            if (c >= 0x80) {
-                return false;
-            }
-            bytes[size + 1 + i] = (byte) c;
-        }
-        size += length + 1;
-        return true;
     }
 
     void nameFunctionsBy(@Nullable Function<Operation, byte[]> names) {

@@ -1,4 +1,4 @@
-package io.akkord.execution.value;
+package io.akkord.execution.value.bytes;
 
 import io.akkord.api.Blob;
 import java.nio.ByteBuffer;
@@ -10,9 +10,9 @@ import java.util.List;
  * @param bytes all others
  * @param gaps in their order
  */
-record Outline(byte[] bytes, List<Gap> gaps) {
+public record Outline(byte[] bytes, List<Gap> gaps) {
     /** The bytes of the blob belong before the one at this index. */
-    record Gap(int at, Blob blob) {}
+    public record Gap(int at, Blob blob) {}
 
     int size() {
         long size = bytes.length;
@@ -22,13 +22,10 @@ record Outline(byte[] bytes, List<Gap> gaps) {
         return Math.toIntExact(size);
     }
 
-    /** As a part of a result, whose first byte says whether it has large blobs. */
-    Outline asPart() {
-        if (gaps.isEmpty()) {
-            return this;
-        }
+    /** Returns the same bytes behind one more. */
+    public Outline behind(int first) {
         byte[] marked = ByteBuffer.allocate(1 + bytes.length)
-                .put((byte) Tags.WITH_BLOBS)
+                .put((byte) first)
                 .put(bytes)
                 .array();
         return new Outline(
@@ -36,7 +33,7 @@ record Outline(byte[] bytes, List<Gap> gaps) {
                 gaps.stream().map(gap -> new Gap(gap.at() + 1, gap.blob())).toList());
     }
 
-    <D extends ByteSink> D drainTo(D drain) {
+    public <D extends ByteSink> D drainTo(D drain) {
         int from = 0;
         for (Gap gap : gaps) {
             drain.take(bytes, from, gap.at() - from);
