@@ -134,7 +134,8 @@ public final class ExceptionFields {
         values.keySet().removeAll(ofJdk.keySet());
         Iterator<@Nullable Object> stored = values.values().iterator();
         @Nullable
-        Object[] present = members.migrationFrom(List.copyOf(values.keySet())).read(stored::next, stored::next);
+        Object[] present =
+                members.migrationFrom(List.copyOf(values.keySet())).read(stored::next, stored::next, place -> null);
         Throwable made = jdk.make(ofJdk, message, cause);
         for (int i = 0; made != null && i < present.length; i++) {
             open(i).set(made, present[i]);

@@ -198,7 +198,9 @@ final class RecordForm {
         }
         Migration migration = in.migration(stored, form.members, stored.shape());
         return form.construct(
-                migration == null ? form.readComponents(in, form.declared.length) : in.members(migration));
+                migration == null
+                        ? form.readComponents(in, form.declared.length)
+                        : in.members(migration, place -> null));
     }
 
     private @Nullable Object[] readComponents(ValueReader in, int count) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,10 +273,10 @@ final class ValueReader extends ByteReader {
         return value;
     }
 
-    /** The members of an object whose class has changed. */
+    /** The members of an object whose class has changed, as {@link Migration#read} gives them. */
     @Nullable
-    Object[] members(Migration migration) {
-        return migration.read(() -> value(null), () -> value(MemberFilter.ALL));
+    Object[] members(Migration migration, IntFunction<@Nullable Object> initial) {
+        return migration.read(() -> value(null), () -> value(MemberFilter.ALL), initial);
     }
 
     /** Refuses a set or map that has become smaller because its keys differed only in members that are gone. */

@@ -124,7 +124,8 @@ final class ValueWriter extends ByteWriter {
         }
         Notices.once(
                 type,
-                "A " + type.getName() + " is stored by its fields and may arrive changed, because " + reason
+                "stored by its fields",
+                () -> "A " + type.getName() + " is stored by its fields and may arrive changed, because " + reason
                         + ". Graphs that are submitted at cluster version 4 or later reproduce or refuse it.");
     }
 

@@ -14,6 +14,7 @@ import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.packed.LayoutHeader;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.log.Logged;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.value.encoded.EncodedParts;
@@ -63,6 +64,12 @@ class ChangedClassesTest {
               static class Price { [[double|long]] amount; }
               static class Basket { List<Price> prices = new ArrayList<>(); }
               static class RenamedBean { long [[amount = 5|cents]]; }
+              static class Switched { boolean [[enabled|active]] = true; }
+              static class Limited { Object any = 7L; int [[limit|most]] = 10; }
+              static class Titled { String [[title|heading]] = "none"; }
+              @JsonIgnoreProperties(ignoreUnknown = true) static class Lenient { long [[amount = 5|cents]]; }
+              record Grows(String item[[|, String coupon, int count]]) {}
+              static class GrowingBean { String name; [[|String coupon = "SALE"; int count;]] }
               static Gains gains() { return new Gains("tea"[[|, null, 0, false, Optional.empty()]]); }
               static Loses loses(String street) {
                 return new Loses([[new Address(street, Color.RED, new TreeSet<>(Set.of(Color.RED))), |]]"tea");
@@ -88,6 +95,11 @@ class ChangedClassesTest {
                   case "states": return List.of(State.OPEN[[, State.PAID|]]);
                   case "void": return State.[[VOID|NEW]];
                   case "fields": return new Fields();
+                  case "switched": Switched switched = new Switched(); [[switched.enabled = false;|]] return switched;
+                  case "limited": Limited limited = new Limited(); [[limited.limit = 0;|]] return limited;
+                  case "titled": Titled titled = new Titled(); [[titled.title = null;|]] return titled;
+                  case "lenient": return new Lenient();
+                  case "grows": return List.of(new Grows("tea"[[|, "SALE", 0]]), new GrowingBean());
                   case "renamedBean": return new RenamedBean();
                   case "bean": Bean bean = new Bean(); bean.name = "ada"; return bean;
                   default: Basket basket = new Basket(); basket.prices.add(new Price()); [[basket.prices.get(0).amount = 2.5;|]] return basket;
@@ -195,6 +207,34 @@ class ChangedClassesTest {
         assertWaits("renamedBean", "lost \"amount\" and gained \"cents\"");
         assertThat(read("aliased")).isEqualTo("Aliased[cents=5]");
         assertThat(read("replaces")).isEqualTo("Replaces[count=0]");
+    }
+
+    @Test
+    void aZeroOrFalseIsNotReplacedByTheInitialValueOfARenamedField() {
+        assertWaits("switched", "lost \"enabled\" and gained \"active\"");
+        assertWaits("limited", "lost \"limit\" and gained \"most\"");
+    }
+
+    @Test
+    void aPossibleRenameThatDoesNotStopTheReaderIsWarnedOf() {
+        assertThat(Logged.during(() -> second.codec().decode(first.result("titled"))))
+                .singleElement()
+                .asString()
+                .contains("@JsonAlias(\"title\")");
+        assertThat(Logged.during(() -> second.codec().decode(first.result("lenient"))))
+                .singleElement()
+                .asString()
+                .contains("@JsonAlias(\"amount\")");
+    }
+
+    @Test
+    void oldCodeWarnsOnceOfEachValueThatItDropsUnlessItsClassNamesTheMember() {
+        byte[] newer = second.result("grows");
+
+        assertThat(Logged.during(() -> List.of(newer, newer).forEach(first.codec()::decode)))
+                .hasSize(2)
+                .allMatch(warning -> warning.contains("\"coupon\"") && warning.contains("older code"));
+        assertThat(Logged.during(() -> read("replaces"))).isEmpty();
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class BoundValues {
     private static Object decline(Object value, String serializer, String reason) {
         Notices.once(
                 value.getClass(),
-                "A " + value.getClass().getName()
+                "stored by its fields",
+                () -> "A " + value.getClass().getName()
                         + " is stored by its fields, to which no JacksonMigration applies, because " + serializer + " "
                         + reason + ". Annotate the class, or change akka.serialization.jackson.");
         return Converter.DECLINED;

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -143,12 +144,21 @@ public final class BeanMigration {
             JavaType inner = field.map(found -> mapper.constructType(found.getGenericType()))
                     .orElseGet(() -> content(declared));
             requireKept(path + "." + name, stored.get(name), present.get(now), inner);
-        } else if (!isAbsent(stored.get(name)) && !FormerNames.isDropped(declared.getRawClass(), name)) {
-            present.fieldNames().forEachRemaining(gained -> {
-                if (!stored.has(gained) && couldHold(declared, gained, stored.get(name))) {
-                    throw FormerNames.mayBeRenamed(declared.getRawClass(), name, gained);
-                }
-            });
+        } else {
+            drop(name, stored, present, declared);
+        }
+    }
+
+    /** Follows the rules of a {@link Migration}. */
+    private void drop(String name, JsonNode stored, JsonNode present, JavaType declared) {
+        JsonNode value = stored.get(name);
+        Optional<String> heir = present.properties().stream()
+                .filter(gained -> !stored.has(gained.getKey()) && !(isAbsent(value) && isAbsent(gained.getValue())))
+                .map(Map.Entry::getKey)
+                .filter(gained -> couldHold(declared, gained, value))
+                .findFirst();
+        if (!isAbsent(value) || heir.isPresent()) {
+            FormerNames.drop(declared.getRawClass(), name, value.isNull() ? Optional.empty() : heir);
         }
     }
 
@@ -166,9 +176,12 @@ public final class BeanMigration {
         if (field == null) {
             return true;
         }
+        if (value.isNull()) {
+            return !field.getType().isPrimitive();
+        }
         try {
             Object read = mapper.treeToValue(value, mapper.constructType(field.getGenericType()));
-            return !Member.isAbsent(read)
+            return Member.isAbsent(read) == isAbsent(value)
                     && mapper.readTree(mapper.writeValueAsBytes(read)).getNodeType() == value.getNodeType();
         } catch (IOException | IllegalArgumentException otherType) {
             return false;

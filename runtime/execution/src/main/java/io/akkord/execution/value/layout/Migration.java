@@ -5,7 +5,10 @@ import io.akkord.execution.value.type.UndecodableException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,15 +57,17 @@ public final class Migration {
      *
      * @param kept reads the next value
      * @param lost reads the next value, whose classes may be gone
+     * @param initial gives the value that a present member keeps if it was not stored
      * @return a value for each present member
      * @throws UndecodableException if a value does not fit its member, or may belong to a new one
      */
-    public @Nullable Object[] read(Supplier<@Nullable Object> kept, Supplier<@Nullable Object> lost) {
+    public @Nullable Object[] read(
+            Supplier<@Nullable Object> kept, Supplier<@Nullable Object> lost, IntFunction<@Nullable Object> initial) {
         @Nullable Object[] values = new Object[members.size()];
         gained.stream().forEach(place -> values[place] = members.get(place).absent());
         for (int i = 0; i < places.length; i++) {
             if (places[i] == LOST) {
-                drop(stored.get(i), lost.get());
+                drop(stored.get(i), lost.get(), place -> !Member.isAbsent(initial.apply(place)));
             } else {
                 values[places[i]] = fit(members.get(places[i]), kept.get());
             }
@@ -70,15 +75,18 @@ public final class Migration {
         return values;
     }
 
-    private void drop(String name, @Nullable Object value) {
-        if (value != null && !Member.isAbsent(value) && !FormerNames.isDropped(type, name)) {
-            gained.stream()
-                    .mapToObj(members::get)
-                    .filter(member -> member.couldHold(value))
-                    .findFirst()
-                    .ifPresent(member -> {
-                        throw FormerNames.mayBeRenamed(type, name, member.name());
-                    });
+    /** A null, zero or false is what a new member has anyway, unless its constructor gives it something else. */
+    private void drop(String name, @Nullable Object value, IntPredicate isPreset) {
+        boolean isAbsent = Member.isAbsent(value);
+        Optional<String> heir = gained.stream()
+                .filter(place -> !isAbsent || isPreset.test(place))
+                .mapToObj(members::get)
+                .filter(member -> value == null ? !member.type().isPrimitive() : member.couldHold(value))
+                .map(Member::name)
+                .findFirst();
+        if (!isAbsent || heir.isPresent()) {
+            // A null fits too many types to suggest a rename.
+            FormerNames.drop(type, name, value == null ? Optional.empty() : heir);
         }
     }
 
