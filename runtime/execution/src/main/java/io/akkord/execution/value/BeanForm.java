@@ -33,6 +33,7 @@ final class BeanForm {
 
     private final Class<?> type;
     private final byte[] described;
+    private final HiddenState hidden;
     private final boolean isPlain;
     private volatile boolean comesBack;
     private volatile boolean isUnknown;
@@ -40,7 +41,8 @@ final class BeanForm {
     private BeanForm(Class<?> type) {
         this.type = type;
         this.described = Forms.describe(type);
-        this.isPlain = BeanTypes.isPlain(type) && !HiddenState.of(type).mayBeLost();
+        this.hidden = HiddenState.of(type);
+        this.isPlain = BeanTypes.isPlain(type) && !hidden.mayBeLost();
         this.isUnknown = BeanTypes.isLost(type);
     }
 
@@ -74,6 +76,7 @@ final class BeanForm {
         try {
             byte[] fields = Cbor.of(type).writeValueAsBytes(value);
             if (isPlain && comesBack && FieldForm.of(type).hasDeclaredElements(value)) {
+                hidden.warnOfOmitted(value);
                 return fields;
             }
             if (!new SameState(out).of(value, Cbor.of(type).readValue(fields, type))) {

@@ -116,6 +116,7 @@ final class FieldForm {
                     "it needs its transient field " + lost + ", which its copy would lack; register a TypeCodec"
                             + " for it, or annotate the field with @JsonIgnore if the copy does not need it");
         }
+        hidden.warnOfOmitted(value);
         out.enter(members);
         out.oneByte(Tags.FIELDS);
         out.type(type, described);

@@ -72,9 +72,13 @@ final class SameState {
             return false;
         }
         HiddenState hidden = HiddenState.of(type);
-        return SingletonForm.constantName(given, owner) != null
+        if (SingletonForm.constantName(given, owner) != null
                 || (hidden.resolves() && Converters.mayConvert(type))
-                || hidden.lostIn(given, decoded) != null;
+                || hidden.lostIn(given, decoded) != null) {
+            return true;
+        }
+        hidden.warnOfOmitted(given, decoded);
+        return false;
     }
 
     /** Jackson makes the declared class with its default constructor, which restores a rule only if the rule is all in its code. */

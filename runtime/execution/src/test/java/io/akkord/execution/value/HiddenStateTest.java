@@ -3,8 +3,10 @@ package io.akkord.execution.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.log.Logged;
 import java.io.ObjectOutputStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -105,6 +107,40 @@ class HiddenStateTest {
         }
     }
 
+    static final class Link {
+        static final Link NIL = new Link();
+        Link next = NIL;
+    }
+
+    static final class Job {
+        public static final Job POISON = new Job();
+        int number;
+    }
+
+    static final class Counted {
+        int id;
+        transient int visits;
+        transient int cachedSum;
+        final transient Object lock = new Object();
+
+        @JsonIgnore
+        transient String note;
+    }
+
+    static final class Inner {
+        int id;
+        transient boolean isOpen = true;
+    }
+
+    static final class Outer {
+        Inner inner = new Inner();
+    }
+
+    static final class Untyped {
+        Object any = 7L;
+        transient List<String> seen = new ArrayList<>();
+    }
+
     static final class Tags extends ArrayList<String> {}
 
     record Tagged(Tags tags) {}
@@ -149,6 +185,39 @@ class HiddenStateTest {
     @Test
     void aMutableObjectInAStaticFieldIsCopied() {
         assertThat(sent(Settings.DEFAULT)).isNotSameAs(Settings.DEFAULT);
+    }
+
+    @Test
+    void aSentinelAmongObjectsOfItsClassKeepsItsIdentityEvenIfItIsNotPrivate() {
+        assertThat(sent(new Link()).next).isSameAs(Link.NIL);
+    }
+
+    @Test
+    void aMutableConstantThatIsCopiedIsWarnedOfOnce() {
+        assertThat(Logged.during(() -> sent(new Job()))).isEmpty();
+        assertThat(Logged.during(() -> sent(List.of(Job.POISON, Job.POISON))))
+                .singleElement()
+                .asString()
+                .contains("Job.POISON", "==");
+    }
+
+    @Test
+    void aTransientFieldThatDiffersFromItsCopyIsWarnedOfHoweverItsObjectIsStored() {
+        Counted counted = new Counted();
+        counted.cachedSum = 1;
+        counted.note = "omitted";
+        Outer outer = new Outer();
+        Untyped untyped = new Untyped();
+        List<Object> all = List.of(counted, outer, untyped);
+        assertThat(Logged.during(() -> sent(all))).isEmpty();
+
+        counted.visits = 1;
+        outer.inner.isOpen = false;
+        untyped.seen.add("lost");
+
+        assertThat(Logged.during(() -> sent(List.of(all, all))))
+                .extracting(warning -> warning.split(" ")[3])
+                .containsExactly("visits", "isOpen", "seen");
     }
 
     @Test

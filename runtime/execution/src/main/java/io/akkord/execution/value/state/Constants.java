@@ -1,6 +1,8 @@
 package io.akkord.execution.value.state;
 
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.type.Notices;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -66,7 +68,7 @@ public final class Constants {
 
     /**
      * Returns the name of the constant that is this very object, or null. Readers share a constant, so it has to be immutable, or
-     * else a sentinel that a class keeps to itself.
+     * else a sentinel. Any other constant is copied with a warning.
      *
      * @param owner the object in whose fields it was found
      * @param isImmutable knows the immutable values that are not ordinary objects
@@ -77,11 +79,30 @@ public final class Constants {
         if (field == null) {
             return null;
         }
+        if ((owner != null && isSentinel(field, value, owner)) || isFrozen(value, isImmutable, 0)) {
+            return field.getName();
+        }
+        if (!StableNames.isOfLibrary(value.getClass())) {
+            warnOfCopy(field);
+        }
+        return null;
+    }
+
+    /** A class keeps a sentinel to itself, or links its objects to it as to one of them. */
+    private static boolean isSentinel(Field field, Object value, Object owner) {
         Class<?> holder = field.getDeclaringClass();
-        boolean isSentinel = owner != null
-                && Modifier.isPrivate(field.getModifiers())
-                && (holder.isInstance(value) || holder.isInstance(owner));
-        return isSentinel || isFrozen(value, isImmutable, 0) ? field.getName() : null;
+        return (Modifier.isPrivate(field.getModifiers()) && (holder.isInstance(value) || holder.isInstance(owner)))
+                || value.getClass() == owner.getClass();
+    }
+
+    private static void warnOfCopy(Field field) {
+        Notices.once(
+                field.getDeclaringClass(),
+                "constant " + field.getName(),
+                () -> "The constant "
+                        + field.getDeclaringClass().getName() + "." + field.getName()
+                        + " is mutable, so it arrives as a copy, which == does not recognize. Make its fields final and"
+                        + " immutable, or pass a new object to confirm that its readers do not depend on its identity.");
     }
 
     /** Returns the constant of a name and a class, or null if this version of the code has none. */

@@ -1,8 +1,10 @@
 package io.akkord.execution.value.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.BeanTypes;
 import io.akkord.execution.value.type.Instances;
+import io.akkord.execution.value.type.Notices;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -10,12 +12,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a class says about its state beyond its ordinary fields. A transient field is omitted on purpose, unless equality
+ * What a class says about its state beyond its ordinary fields. A transient field is omitted with a warning, unless equality
  * depends on it, or the class has its own code to write or restore it for Java serialization. That code is never run, except for
  * {@code readResolve}, which reads no bytes.
  */
@@ -32,7 +36,12 @@ public final class HiddenState {
     private final @Nullable Method resolver;
     private final boolean hasHooks;
     private final List<Field> suspects;
+
+    /** The transient fields whose loss is warned of, because nothing shows whether they are needed. */
+    private final List<Field> doubtful;
+
     private volatile @Nullable Instances instances;
+    private volatile @Nullable Object blank;
 
     private HiddenState(Class<?> type) {
         this.type = type;
@@ -48,6 +57,9 @@ public final class HiddenState {
                         || Stream.of("writeObject", "readObject", "writeExternal")
                                 .anyMatch(name -> Fields.method(type, name, 1).isPresent()));
         this.suspects = omitted.isEmpty() || hasHooks || hasEquals(type) ? omitted : List.of();
+        this.doubtful = omitted.isEmpty() || StableNames.isOfLibrary(type)
+                ? List.of()
+                : omitted.stream().filter(field -> !Fields.isCache(field)).toList();
     }
 
     public static HiddenState of(Class<?> type) {
@@ -96,6 +108,42 @@ public final class HiddenState {
             }
         }
         return null;
+    }
+
+    /** Warns of the transient fields that a copy of the other fields would have with another value. */
+    public void warnOfOmitted(Object given) {
+        if (!doubtful.isEmpty()) {
+            warnOfOmitted(given, resolves() ? resolve(copy(given, BeanTypes::isState)) : blank(given));
+        }
+    }
+
+    /** Warns of the transient fields that this copy has with another value. */
+    public void warnOfOmitted(Object given, Object copy) {
+        for (Field field : doubtful) {
+            if (!servesAsWell(Fields.get(field, copy), Fields.get(field, given))) {
+                Notices.once(
+                        type,
+                        field.getName(),
+                        () -> "The transient field " + field.getName() + " of "
+                                + type.getName()
+                                + " has a value that its copy may lack. Annotate the field with @JsonIgnore"
+                                + " if the copy does not need it; otherwise remove the modifier, or register a TypeCodec.");
+            }
+        }
+    }
+
+    private static boolean servesAsWell(@Nullable Object has, @Nullable Object had) {
+        return Objects.deepEquals(has, had)
+                || (has != null
+                        && (has.getClass() == Object.class || has instanceof Lock || has instanceof ReadWriteLock));
+    }
+
+    private Object blank(Object given) {
+        Object known = blank;
+        if (known == null) {
+            blank = known = copy(given, any -> false);
+        }
+        return known;
     }
 
     private boolean isNeeded(Field field, Object given, @Nullable Object had, @Nullable Object has) {
