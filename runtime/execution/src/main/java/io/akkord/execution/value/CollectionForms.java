@@ -5,6 +5,7 @@ import io.akkord.execution.value.rules.CollectionRules;
 import io.akkord.execution.value.rules.Rule;
 import io.akkord.execution.value.shared.SharedMap;
 import io.akkord.execution.value.shared.SharedSet;
+import io.akkord.execution.value.type.Notices;
 import io.akkord.execution.value.type.Unencodable;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -26,9 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lists, sets and maps by what their interfaces promise. Those whose order is that of a hash table are written in the
@@ -93,7 +92,6 @@ final class CollectionForms {
         if (CollectionRules.isPlain(type)) {
             return plain;
         }
-        AtomicBoolean hasWarned = new AtomicBoolean();
         return (out, value) -> {
             // A map that is too large is found out before it is cloned.
             out.expectValues(value instanceof Map<?, ?> map ? map.size() : 0);
@@ -104,18 +102,22 @@ final class CollectionForms {
             if (out.isStrict() && !rule.text().isEmpty() && rule.kind() != Rule.Kind.DOUBTFUL) {
                 throw refusal(value, rule.text());
             }
-            if (!rule.text().isEmpty() && !hasWarned.getAndSet(true)) {
-                LoggerFactory.getLogger(ValueCodec.class)
-                        .warn(
-                                "A {} may arrive changed, because {}, which is not encoded. {}",
-                                type.getName(),
-                                rule.text(),
-                                out.keepsRules()
-                                        ? "Pass a standard collection to confirm that its readers do not depend on that."
-                                        : "Graphs that are submitted at cluster version 4 or later keep or refuse such rules.");
+            if (!rule.text().isEmpty()) {
+                warnOfLostRule(out, type, rule);
             }
             plain.write(out, value);
         };
+    }
+
+    static void warnOfLostRule(ValueWriter out, Class<?> type, Rule rule) {
+        Notices.once(
+                type,
+                rule.text(),
+                () -> "A " + type.getName() + " may arrive changed, because " + rule.text()
+                        + ", which is not encoded. "
+                        + (out.keepsRules() || rule.kind() == Rule.Kind.DOUBTFUL
+                                ? "Pass a standard collection to confirm that its readers do not depend on that."
+                                : "Graphs that are submitted at cluster version 4 or later keep or refuse such rules."));
     }
 
     /** Returns false if the plain form is to be written. */

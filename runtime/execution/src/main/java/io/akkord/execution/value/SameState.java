@@ -82,11 +82,14 @@ final class SameState {
     }
 
     /** Jackson makes the declared class with its default constructor, which restores a rule only if the rule is all in its code. */
-    private static boolean sameRule(Object given, Object decoded) {
+    private boolean sameRule(Object given, Object decoded) {
         if (isSorted(given) && !isSorted(decoded)) {
             return false;
         }
         Rule rule = CollectionRules.of(given);
+        if (rule.kind() == Rule.Kind.DOUBTFUL && given.getClass() != decoded.getClass()) {
+            CollectionForms.warnOfLostRule(writer, given.getClass(), rule);
+        }
         return rule.kind() == Rule.Kind.NONE
                 || rule.kind() == Rule.Kind.DOUBTFUL
                 || (given.getClass() == decoded.getClass()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.log.Logged;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,6 +62,34 @@ class CollectionRulesTest {
         @Override
         public Integer get(Object key) {
             return key.equals("key") ? 1 : null;
+        }
+    }
+
+    static final class Lazy extends HashMap<Object, Integer> {
+        @Override
+        public Integer get(Object key) {
+            return computeIfAbsent(key, any -> 0);
+        }
+    }
+
+    static class Bounded extends AbstractMap<String, Integer> {
+        private final Latest inside = new Latest();
+
+        @Override
+        public Set<Entry<String, Integer>> entrySet() {
+            return inside.entrySet();
+        }
+
+        @Override
+        public Integer put(String key, Integer value) {
+            return inside.put(key, value);
+        }
+    }
+
+    static final class Defaulting extends Bounded {
+        @Override
+        public Integer get(Object key) {
+            return containsKey(key) ? super.get(key) : Integer.valueOf(0);
         }
     }
 
@@ -171,6 +200,38 @@ class CollectionRulesTest {
         assertRefused(holding(filled(new IdentityHashMap<>())), "identity");
         assertRefused(Collections.synchronizedMap(new IdentityHashMap<>()), "identity");
         assertRefused(Collections.newSetFromMap(new IdentityHashMap<>()), "identity");
+    }
+
+    @Test
+    void defaultsAreFoundBehindAWrapperAndInAnOwnMap() {
+        Lazy lazy = new Lazy();
+
+        assertRefused(Collections.unmodifiableMap(new Counts()), "does not contain");
+        assertRefused(holding(Collections.synchronizedMap(new Counts())), "does not contain");
+        assertRefused(new Defaulting(), "does not contain");
+        assertRefused(Collections.synchronizedMap(lazy), "does not contain");
+        assertThat(lazy).isEmpty();
+    }
+
+    @Test
+    void aCollectionThatMayHideARuleIsWarnedOfOnce() {
+        List<Object> harmless = List.of(
+                Collections.synchronizedMap(filled(new HashMap<>())),
+                Collections.unmodifiableMap(filled(new LinkedHashMap<>())),
+                Collections.unmodifiableMap(filled(new TreeMap<>())),
+                Collections.singletonMap("key", 1),
+                System.getenv());
+        assertThat(Logged.during(() -> codec.encode(harmless))).isEmpty();
+
+        for (Object value : List.of(
+                Collections.synchronizedMap(new Latest()),
+                holding(Collections.checkedMap(new Latest(), String.class, Integer.class)),
+                new Bounded())) {
+            assertThat(Logged.during(() -> codec.encode(List.of(value, value))))
+                    .singleElement()
+                    .asString()
+                    .contains("eviction");
+        }
     }
 
     private void assertRefused(Object value, String cause) {

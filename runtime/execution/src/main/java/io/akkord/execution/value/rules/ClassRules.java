@@ -18,7 +18,6 @@ final class ClassRules {
 
     private static final String SPRING_ROW = "org.springframework.util.LinkedCaseInsensitiveMap";
 
-    private static final Rule COMPUTES = Rule.unsupported("it has values for elements that it does not contain");
     private static final Rule CONVERTS = Rule.unsupported("it converts or drops what is added to it");
 
     /** Both versions of Apache Commons Collections are listed as "commons". */
@@ -29,17 +28,25 @@ final class ClassRules {
             Map.entry("commons.map.ReferenceIdentityMap", Rule.IDENTITY),
             Map.entry("commons.map.LRUMap", Rule.EVICTS),
             Map.entry("commons.map.PassiveExpiringMap", Rule.EVICTS),
-            Map.entry("commons.map.DefaultedMap", COMPUTES),
-            Map.entry("commons.map.LazyMap", COMPUTES),
-            Map.entry("commons.list.LazyList", COMPUTES),
+            Map.entry("commons.map.DefaultedMap", Rule.COMPUTES),
+            Map.entry("commons.map.LazyMap", Rule.COMPUTES),
+            Map.entry("commons.list.LazyList", Rule.COMPUTES),
             Map.entry("commons.map.TransformedMap", CONVERTS),
             Map.entry("commons.collection.TransformedCollection", CONVERTS),
             Map.entry("commons.list.SetUniqueList", CONVERTS),
             Map.entry("commons.MultiMap", Rule.MULTIMAP),
             Map.entry("commons.MultiValuedMap", Rule.MULTIMAP),
             Map.entry("com.google.common.collect.Multimap", Rule.MULTIMAP),
-            Map.entry("groovy.lang.MapWithDefault", COMPUTES),
-            Map.entry("groovy.lang.ListWithDefault", COMPUTES));
+            Map.entry("groovy.lang.MapWithDefault", Rule.COMPUTES),
+            Map.entry("groovy.lang.ListWithDefault", Rule.COMPUTES));
+
+    /** Their lists, sets and maps do what the interfaces say. */
+    private static final List<String> STANDARD_LIBRARIES = List.of(
+            "kotlin.",
+            "scala.",
+            "com.google.common.collect.",
+            "com.google.protobuf.",
+            "io.akkord.execution.value.shared.");
 
     private record Signature(String name, List<Class<?>> parameters) {
         Signature(String name, Class<?>... parameters) {
@@ -72,7 +79,18 @@ final class ClassRules {
                 .map(method -> Rule.unsupported("it overrides " + method))
                 .or(() -> known(type))
                 .or(() -> firstOverridden(subclasses, ADDITIONS)
-                        .map(method -> new Rule(Rule.Kind.DOUBTFUL, "it overrides " + method)));
+                        .map(method -> new Rule(Rule.Kind.DOUBTFUL, "it overrides " + method)))
+                .or(() -> Optional.of(Rule.HIDDEN).filter(hidden -> subclasses.isEmpty() && isOwnImplementation(type)));
+    }
+
+    /** Whether a class implements an interface or an abstract class with code that adds elements or looks them up. */
+    private static boolean isOwnImplementation(Class<?> type) {
+        List<Class<?>> own = Stream.<Class<?>>iterate(type, each -> !RefusedClasses.isJdk(each), Class::getSuperclass)
+                .toList();
+        return STANDARD_LIBRARIES.stream().noneMatch(type.getName()::startsWith)
+                && (firstOverridden(own, ADDITIONS).isPresent()
+                        || (Map.class.isAssignableFrom(type)
+                                && firstOverridden(own, LOOKUPS).isPresent()));
     }
 
     static Optional<Rule> known(Class<?> type) {

@@ -6,18 +6,21 @@ import io.akkord.execution.value.shared.SharedSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.Spliterator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link Rule} of a list, set, map or multimap. Where the class does not tell, as with a wrapper, the collection is asked questions
- * that do not change it. The comparator of a sorted collection is not such a rule, because it is always encoded.
+ * Finds the {@link Rule} of a list, set, map or multimap. Where the class does not tell, as with a wrapper, the collection is asked
+ * questions that change no standard collection. The comparator of a sorted collection is not such a rule, because it is always encoded.
  */
 public final class CollectionRules {
 
@@ -30,6 +33,11 @@ public final class CollectionRules {
             return finderOf(type);
         }
     };
+
+    private static final List<String> MODIFIABLE_WRAPPERS = List.of(
+            "java.util.Collections$Synchronized", "java.util.Collections$Checked", "java.util.Collections$SetFromMap");
+    private static final List<String> HASH_TABLES =
+            List.of("java.util.HashMap$", "java.util.WeakHashMap$", "java.util.concurrent.ConcurrentHashMap$");
 
     private CollectionRules() {}
 
@@ -89,14 +97,50 @@ public final class CollectionRules {
         try {
             Set<?> keys = collection instanceof Map<?, ?> map ? map.keySet() : (Set<?>) collection;
             // The wrappers of the JDK hand out the spliterator of the collection inside.
-            if (isJdkView(collection.getClass())
-                    && isOfIdentityMap(keys.spliterator().getClass())) {
+            Spliterator<?> inside = isJdkView(collection.getClass()) ? keys.spliterator() : null;
+            if (inside != null && isOfIdentityMap(inside.getClass())) {
                 return Optional.of(Rule.IDENTITY);
             }
-            return ofTextLookups(keys, collection instanceof Map<?, ?> map ? map::containsKey : keys::contains);
+            return ofTextLookups(keys, collection instanceof Map<?, ?> map ? map::containsKey : keys::contains)
+                    .or(() -> ofAbsentKey(collection, keys, inside))
+                    .or(() -> Optional.of(Rule.HIDDEN)
+                            .filter(rule -> inside != null && hidesAdditions(collection, inside)));
         } catch (RuntimeException refusedQuestion) {
             return Optional.empty();
         }
+    }
+
+    /** Asks for a key that no collection has. A map that computes a value for it may also store that, which is undone. */
+    private static Optional<Rule> ofAbsentKey(Object collection, Set<?> keys, @Nullable Spliterator<?> inside) {
+        if (inside != null && inside.hasCharacteristics(Spliterator.SORTED)) {
+            return Optional.empty();
+        }
+        Object absent = new Object();
+        try {
+            if (!(collection instanceof Map<?, ?> map ? map.get(absent) != null : keys.contains(absent))) {
+                return Optional.empty();
+            }
+        } catch (RuntimeException ofOwnLookup) {
+            return Optional.of(Rule.HIDDEN).filter(rule -> inside != null && !isEnvironment(collection));
+        }
+        try {
+            keys.remove(absent);
+        } catch (UnsupportedOperationException unmodifiable) {
+            // The collection is refused in any case.
+        }
+        return Optional.of(Rule.COMPUTES);
+    }
+
+    /** The variables of the process take only strings as keys, and have no rule. */
+    @SuppressWarnings("ReferenceEquality") // An equal map may have one.
+    private static boolean isEnvironment(Object collection) {
+        return collection == System.getenv() || collection == System.getenv().keySet();
+    }
+
+    /** Whether a wrapper lets elements be added to something other than a hash table, such as a cache or a tree. */
+    private static boolean hidesAdditions(Object wrapper, Spliterator<?> inside) {
+        return MODIFIABLE_WRAPPERS.stream().anyMatch(wrapper.getClass().getName()::startsWith)
+                && HASH_TABLES.stream().noneMatch(inside.getClass().getName()::startsWith);
     }
 
     /** Looks for an equal copy of one key, and for that key in another case. */

@@ -16,7 +16,7 @@ public record Rule(Kind kind, String text) {
         PROPERTIES,
         DEFAULTS,
 
-        /** The class has code for adding elements, which may be a rule or may only check or count them. */
+        /** The collection has code of its own, or may hide some, which may be a rule or may only store the elements. */
         DOUBTFUL,
 
         /** No encoding keeps the rule. */
@@ -33,6 +33,8 @@ public record Rule(Kind kind, String text) {
     static final Rule EVICTS = unsupported("it removes old entries by itself");
 
     static final Rule MULTIMAP = unsupported("it collects several values under one key");
+    static final Rule COMPUTES = unsupported("it has values for elements that it does not contain");
+    static final Rule HIDDEN = new Rule(Kind.DOUBTFUL, "it may hide a rule such as eviction, a default or an order");
 
     static Rule unsupported(String text) {
         return new Rule(Kind.UNSUPPORTED, text);
