@@ -6,6 +6,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Operation0;
+import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Results;
 import io.akkord.api.Stateful;
 import io.akkord.api.Task;
@@ -17,6 +18,7 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.log.Notice;
 import io.akkord.execution.trace.GraphSpans;
+import io.akkord.execution.value.state.Aliases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -119,7 +121,14 @@ final class ClusterOpenGraph implements OpenGraph {
     @Override
     public <S> Stateful<S> statefulOf(String name, S first) {
         warnIfCalledBefore(name);
-        return OpenGraph.super.statefulOf(name, first);
+        Stateful<S> object = OpenGraph.super.statefulOf(name, first);
+        try {
+            Aliases.refuse(first);
+        } catch (OperationRefusedException shared) {
+            // Releases accept such a state, which is harmless if no method changes the shared object.
+            Notice.give("In the first state of the stateful object " + name + ", " + shared.getMessage() + ".");
+        }
+        return object;
     }
 
     /** Nothing tells a program that repeats its calls after a crash from one that means new calls, so both are told what will happen. */

@@ -2,6 +2,7 @@ package io.akkord.execution.task;
 
 import io.akkord.api.Parts;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.state.Aliases;
 import io.akkord.execution.value.type.UndecodableException;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -38,7 +39,7 @@ record MethodBody(Supplier<TaskBody> method, ValueCodec codec) implements TaskBo
     }
 
     /** A copy is proof that the next call can read it, and nobody else has it. */
-    private @Nullable Object kept(@Nullable Object state) throws IllegalAccessException {
+    private @Nullable Object kept(@Nullable Object state) {
         Object copy = codec.copy(state);
         Aliases.refuse(state);
         return copy;

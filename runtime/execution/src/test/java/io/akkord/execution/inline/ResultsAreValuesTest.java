@@ -9,6 +9,7 @@ import io.akkord.api.OpenGraph;
 import io.akkord.api.Operation0;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
+import io.akkord.execution.log.Logged;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -160,5 +161,17 @@ class ResultsAreValuesTest {
                 .toList();
         assertThat(session.compute(tasks)).containsExactly(3, 3, 3);
         assertThat(seen).containsExactly(0);
+    }
+
+    @Test
+    void aFirstStateWithTwoReferencesToOneMutableObjectIsWarnedOf() {
+        try (OpenGraph graph = session.open()) {
+            assertThat(Logged.during(() -> graph.statefulOf("apart", List.of(BUFFER, DEFAULTS))))
+                    .isEmpty();
+            assertThat(Logged.during(() -> graph.statefulOf("shared", List.of(BUFFER, BUFFER))))
+                    .singleElement()
+                    .asString()
+                    .contains("stateful object shared", "would become two objects");
+        }
     }
 }

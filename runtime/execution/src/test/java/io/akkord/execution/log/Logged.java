@@ -15,17 +15,18 @@ public final class Logged {
     private Logged() {}
 
     public static List<String> during(ThrowingCallable work) {
-        Logger logger = (Logger) LoggerFactory.getLogger("io.akkord.execution");
-        Level before = logger.getLevel();
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        Logger module = (Logger) LoggerFactory.getLogger("io.akkord.execution");
+        Level before = module.getLevel();
         ListAppender<ILoggingEvent> said = new ListAppender<>();
         said.start();
-        logger.addAppender(said);
-        logger.setLevel(Level.WARN);
+        root.addAppender(said);
+        module.setLevel(Level.WARN);
         try {
             assertThatCode(work).doesNotThrowAnyException();
         } finally {
-            logger.setLevel(before);
-            logger.detachAppender(said);
+            module.setLevel(before);
+            root.detachAppender(said);
         }
         return said.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }

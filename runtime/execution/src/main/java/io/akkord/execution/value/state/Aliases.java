@@ -1,4 +1,4 @@
-package io.akkord.execution.task;
+package io.akkord.execution.value.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.akkord.api.Blob;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a changeable object that stands in two places of one value: whoever reads the value would get two. */
-final class Aliases {
+public final class Aliases {
 
     /**
      * @param isChangeable whether objects of the class can be changed themselves, whatever they hold
@@ -56,11 +56,11 @@ final class Aliases {
      *
      * @throws OperationRefusedException with both places, if there is such an object
      */
-    static void refuse(@Nullable Object value) throws IllegalAccessException {
+    public static void refuse(@Nullable Object value) {
         new Aliases().visit(value, "the value itself");
     }
 
-    private void visit(@Nullable Object value, String place) throws IllegalAccessException {
+    private void visit(@Nullable Object value, String place) {
         if (value == null) {
             return;
         }
@@ -72,7 +72,7 @@ final class Aliases {
                     + " key or index in the other");
         }
         for (Field field : shape.fields()) {
-            visit(field.get(value), field.getName());
+            visit(Fields.get(field, value), field.getName());
         }
         for (Object element : elements(value)) {
             visit(element, place);
