@@ -28,14 +28,7 @@ final class TextForms {
                 TextForms::readCurrency);
         table.add(Tags.FILE, File.class, (out, value) -> writeString(out, value.getPath()), in -> new File(text(in)));
         table.add(Tags.URL, URL.class, (out, value) -> writeString(out, value.toExternalForm()), TextForms::readUrl);
-        table.add(
-                Tags.PATTERN,
-                Pattern.class,
-                (out, value) -> {
-                    writeString(out, value.pattern());
-                    out.signed(value.flags());
-                },
-                in -> Pattern.compile(text(in), in.signedInt()));
+        table.add(Tags.PATTERN, Pattern.class, PatternForm::write, PatternForm::read);
         table.add(
                 Tags.STRING_BUILDER,
                 StringBuilder.class,

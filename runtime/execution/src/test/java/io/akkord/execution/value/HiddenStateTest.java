@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.Stack;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class HiddenStateTest {
@@ -273,5 +274,15 @@ class HiddenStateTest {
 
         assertThat(sent(value)).isEqualTo(value);
         assertThat(sent(value).lists().get("a").getFirst()).isEqualTo("b");
+    }
+
+    @Test
+    void aPatternWithAFlagInItsMiddleIsWarnedOf() {
+        Pattern given = Pattern.compile("a(?i)b");
+
+        assertThat(Logged.during(() -> sent(Pattern.compile("(?i)a(?-i:b)")))).isEmpty();
+        assertThat(Logged.during(() -> sent(given))).singleElement().asString().contains("a(?i)b");
+        assertThat(sent(given).matcher("Ab").matches())
+                .isNotEqualTo(given.matcher("Ab").matches());
     }
 }

@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -238,5 +239,21 @@ class HostileBytesTest {
                             new ValueCodec(AllowList.everything(), getClass().getClassLoader()).decode(out.toBytes()))
                     .isInstanceOf(UndecodableException.class);
         }
+    }
+
+    @Test
+    void aPatternWhoseMarksHaveTooManyOrdersIsRefusedBeforeItIsCompiled() {
+        ValueWriter out = ValueWriter.keeping(100);
+        out.oneByte(Tags.PATTERN);
+        Forms.write(out, "a\u0301\u0316\u0327\u0334\u031b\u0345\u05b0\u05b1\u05b2\u05b3\u05b4");
+        out.signed(Pattern.CANON_EQ);
+        Pattern usual = Pattern.compile("Vi\u1ec7t ".repeat(100), Pattern.CANON_EQ);
+
+        assertThatThrownBy(() -> codec.decode(out.toBytes()))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining("more than 6 combining marks");
+        assertThatThrownBy(() -> codec.encode(Pattern.compile("a" + "\u0316".repeat(7), Pattern.CANON_EQ)))
+                .hasMessageContaining("omit the flag");
+        assertThat(codec.decode(codec.encode(usual))).hasToString(usual.pattern());
     }
 }
