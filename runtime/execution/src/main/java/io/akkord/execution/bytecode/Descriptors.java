@@ -5,11 +5,11 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 
 /** Reads the descriptors of fields and methods (JVM specification, section 4.3). */
-final class Descriptors {
+public final class Descriptors {
 
     private Descriptors() {}
 
-    static List<String> arguments(String method) {
+    public static List<String> arguments(String method) {
         return MethodTypeDesc.ofDescriptor(method).parameterList().stream()
                 .map(ClassDesc::descriptorString)
                 .toList();

@@ -1,11 +1,13 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.Sha256;
 import io.akkord.execution.bytecode.ClassFile;
+import io.akkord.execution.bytecode.Descriptors;
 import io.akkord.execution.bytecode.MethodHashes;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
@@ -16,6 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +35,11 @@ final class Fingerprints {
 
     /** Of an operation that has captured instances and has no code of the user's. */
     static final long OF_NO_CODE = 2;
+
+    /** An operator has to repeat this to choose a successor that may swap captured values. */
+    private static final String UNKNOWN_ORDER = "+captures-may-be-swapped";
+
+    private static final Pattern JAVAC_NAME = Pattern.compile("(lambda\\$.+\\$\\p{XDigit}+\\$)\\d+");
 
     /** How the instructions of a {@link CodeFingerprint} are hashed. */
     enum Form {
@@ -150,8 +160,22 @@ final class Fingerprints {
                 ? List.of()
                 : lambdasLike(type, spec)
                         .map(lambda -> new LambdaCandidate(
-                                lambda.source(), ofCode(type, spec.withMethodName(lambda.name()), Form.PORTABLE)))
+                                lambda.source() + (maySwap(spec, lambda) ? UNKNOWN_ORDER : ""),
+                                ofCode(type, spec.withMethodName(lambda.name()), Form.PORTABLE)))
                         .toList();
+    }
+
+    /**
+     * Whether a successor could get captured values of one type in another order. The name that javac gives to a serializable lambda
+     * has a hash of the captured variables' names in their order, so an equal hash rules that out.
+     */
+    private static boolean maySwap(OperationSpec spec, MethodHashes.Lambda successor) {
+        List<String> captured = Descriptors.arguments(spec.signature()).stream()
+                .limit(Math.max(0, CapturedValues.of(spec).size() - (successor.isStatic() ? 0 : 1)))
+                .toList();
+        Matcher name = JAVAC_NAME.matcher(spec.methodName());
+        return Set.copyOf(captured).size() < captured.size()
+                && !(name.matches() && successor.name().startsWith(name.group(1)));
     }
 
     /** Those that can be called with what the operation has captured. */

@@ -185,4 +185,23 @@ class FingerprintsTest {
         assertThat(after.resolver().verify(accepted)).isEmpty();
         assertThat(after.resolver().resolve(accepted).invoke(new Object[] {10})).isEqualTo(26);
     }
+
+    private Build transfer(String body) throws IOException {
+        return build(Map.of(
+                0,
+                "public static Operation0<Object> transfer() { String from = \"a\"; String to = \"b\"; return () -> "
+                        + body + "; }"));
+    }
+
+    @Test
+    void aSuccessorThatMayUseItsCapturesInAnotherOrderHasANameThatSaysSo() throws Throwable {
+        OperationSpec stored = transfer("from + \" pays \" + to").spec("transfer");
+
+        assertThat(transfer("from + \" has paid \" + to").resolver().candidates(stored))
+                .extracting(LambdaCandidate::source)
+                .containsExactly("Shop.java:3");
+        assertThat(transfer("to + \" is paid by \" + from").resolver().candidates(stored))
+                .extracting(LambdaCandidate::source)
+                .containsExactly("Shop.java:3+captures-may-be-swapped");
+    }
 }
