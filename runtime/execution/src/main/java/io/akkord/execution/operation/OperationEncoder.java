@@ -14,6 +14,7 @@ import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.type.Notices;
 import java.lang.invoke.SerializedLambda;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -199,6 +200,9 @@ public final class OperationEncoder implements ValueEncoder {
         boolean named = !Fingerprints.isLambda(method);
         String shown = "operation " + className + "." + method;
         ReceiverCheck.requireFree(lambda, codec.instances(), shown, named);
+        if (CapturedVariables.areAssigned(operation.getClass(), lambda)) {
+            refuseAssignment(operation, shown);
+        }
         byte[] captured = Captured.encode(codec, lambda, shown, () -> ClusterFeature.INSTANCES.isIn(clusterVersion()));
         OperationSpec spec = new OperationSpec(
                 kind,
@@ -215,6 +219,16 @@ public final class OperationEncoder implements ValueEncoder {
                         && !InstanceReferences.in(spec).isEmpty()
                 ? spec.withFingerprint(Fingerprints.OF_NO_CODE)
                 : spec;
+    }
+
+    /** An older graph only gets a warning, because it may have recorded such an operation. */
+    private void refuseAssignment(Operation operation, String shown) {
+        String text = shown + " assigns to a captured var, but a task changes only its own copy; return the new value"
+                + " instead, or declare the variable inside the lambda";
+        if (ClusterFeature.TYPE_CODECS.isIn(graphVersion())) {
+            throw new OperationRefusedException(text);
+        }
+        Notices.once(operation.getClass(), shown, () -> "The " + text + ".");
     }
 
     private static long fingerprint(Operation operation, String className) {

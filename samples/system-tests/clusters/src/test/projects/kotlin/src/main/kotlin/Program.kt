@@ -51,8 +51,10 @@ fun computes(akkord: Session) {
 
 fun refuses(akkord: Session) {
     val function = { x: Int -> x + 1 }
+    var total = 0
     for ((task, cause) in listOf(
         Task.call(function, 1) to "function types",
+        Task.call({ x: Int -> total += x; x }, 1) to "captured var",
         Task.call(Service()::next, 1) to "make Service a data class",
         Task.call({ all: Sequence<Int> -> all.sum() }, listOf(1).asSequence()) to "toList()",
     )) {
