@@ -3,6 +3,10 @@ package io.akkord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import org.slf4j.LoggerFactory;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -275,20 +279,42 @@ class DeploysTest {
     }
 
     @Test
-    void aGraphWhoseCodeWasSentCanBeGivenAnotherVersion() throws Exception {
+    void aGraphKeepsItsSentCodeWithAWarningUntilItIsGivenAnotherVersion() throws Exception {
+        ClassLoader first = compile(1);
+        ClassLoader second = compile(2);
         try (AkkordNode node = startForSentCode()) {
-            send(node, compile(1), "submit");
+            send(node, first, "submit");
+            assertThat(warningsOfSubmitting(node, first)).isEmpty();
+            assertThat(warningsOfSubmitting(node, second)).hasSize(1);
             GraphHandle<String> graph = node.akkord().attach("sent", String.class);
             assertThat(Results.await(graph.result("before"))).isEqualTo("old");
             assertThatThrownBy(() -> Results.await(graph.replaceCode("ada"))).hasMessageContaining("sends no code");
 
-            send(node, compile(2), "replace");
+            send(node, second, "replace");
+            assertThat(warningsOfSubmitting(node, second)).isEmpty();
             node.akkord().signal("sent", "go", true);
 
             Results.await(graph.acceptChanged(Map.ofEntries(advisedSuccessor(graph)), "ada"));
 
             assertThat(graph.await()).isEqualTo("old, then new!");
         }
+    }
+
+    private static List<String> warningsOfSubmitting(AkkordNode node, ClassLoader version)
+            throws ReflectiveOperationException {
+        Logger log = (Logger) LoggerFactory.getLogger("akkord");
+        ListAppender<ILoggingEvent> said = new ListAppender<>();
+        said.start();
+        log.addAppender(said);
+        try {
+            send(node, version, "submit");
+        } finally {
+            log.detachAppender(said);
+        }
+        return said.list.stream()
+                .map(ILoggingEvent::getFormattedMessage)
+                .filter(text -> text.contains("keeps the code"))
+                .toList();
     }
 
     private static Map.Entry<String, String> advisedSuccessor(GraphHandle<?> graph) {

@@ -101,7 +101,7 @@ final class ClusterOpenGraph implements OpenGraph {
         GraphSegment segment = compiler.extend(Map.of(name, task));
         long sequence = extensions++;
         CompletionStage<GraphStatus> sent = sequence == 0
-                ? GraphSpans.submit(id, segment, traced -> send(0, Submitter.Encoded.of(traced)))
+                ? GraphSpans.submit(id, segment, this::sendFirst)
                 : send(sequence, Submitter.Encoded.of(segment));
         if (sequence == 0) {
             sent.thenAccept(accepted -> StatusWatch.start(gateway, id.value(), status -> {}, lost -> {}));
@@ -140,6 +140,13 @@ final class ClusterOpenGraph implements OpenGraph {
                     + " return the recorded results of the earlier calls instead of running. To call"
                     + " an object in its current state, use Session.entity.");
         }
+    }
+
+    private CompletionStage<GraphStatus> sendFirst(GraphSegment segment) {
+        Supplier<CompletionStage<GraphStatus>> sending = () -> send(0, Submitter.Encoded.of(segment));
+        return terms.options().id().isPresent()
+                ? new KeptCode(gateway).around(id, segment.program(), sending)
+                : sending.get();
     }
 
     /** At once, if it is small and not too many are under way; again, behind the one before, if it came before that. */

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
 final class GraphStarter {
@@ -64,6 +65,7 @@ final class GraphStarter {
     private final SharingDefaults sharing;
     private final GraphNames names;
     private final PendingCalls calls;
+    private final KeptCode keptCode;
 
     GraphStarter(
             GatewayClient gateway,
@@ -80,6 +82,7 @@ final class GraphStarter {
         this.submitter = submitter;
         this.names = new GraphNames(gateway.runtime()::unique);
         this.calls = new PendingCalls(gateway.runtime());
+        this.keptCode = new KeptCode(gateway);
     }
 
     <T> T compute(Task<T> task) {
@@ -211,8 +214,10 @@ final class GraphStarter {
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
         CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
             Submitter.Encoded encoded = Submitter.Encoded.of(labelled(traced));
+            Supplier<CompletionStage<GraphStatus>> sending =
+                    () -> submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life), isWanted::get);
             CompletionStage<GraphStatus> sent =
-                    submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life), isWanted::get);
+                    options.id().isPresent() ? keptCode.around(id, segment.program(), sending) : sending.get();
             early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
             return sent;
         });

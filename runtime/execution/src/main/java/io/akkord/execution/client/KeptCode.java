@@ -1,0 +1,70 @@
+package io.akkord.execution.client;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.log.Notice;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Tells a program that a named graph runs other code than it has uploaded. Safe for use by several threads. */
+final class KeptCode {
+    /** An entity is submitted with each call, and is asked only once. */
+    private static final int MOST_REMEMBERED = 1024;
+
+    private record Submission(GraphId graph, String hash) {}
+
+    private final GatewayClient gateway;
+    private final Set<Submission> asked = new LinkedHashSet<>();
+
+    KeptCode(GatewayClient gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Makes a submission, and warns before it is accepted. The question goes ahead of it, and so adds no round trip. */
+    <T> CompletionStage<T> around(GraphId id, ProgramCode own, Supplier<CompletionStage<T>> submission) {
+        if (!mayDiffer(id, own) || !isNew(new Submission(id, own.hash()))) {
+            return submission.get();
+        }
+        CompletionStage<Boolean> differs = gateway.ask(id.value(), GraphCommand.GetProgram::new)
+                .handle((reply, unanswered) -> reply instanceof ClientReply.Program stored
+                        && stored.code()
+                                .filter(code -> isOtherUpload(code, own))
+                                .isPresent());
+        return submission
+                .get()
+                .thenCompose(accepted -> differs.thenApply(isOther -> {
+                    if (isOther) {
+                        Notice.give(
+                                "Graph " + id + " exists already, and keeps the code and the shell variables that were"
+                                        + " uploaded with it, although this program's differ. To run the new ones, use another"
+                                        + " name, or call replaceCode on the graph's handle.");
+                    }
+                    return accepted;
+                }));
+    }
+
+    /** Streams are deployed by their own rules, and a scattered value has no code. */
+    private boolean mayDiffer(GraphId id, ProgramCode own) {
+        return !own.hash().isEmpty()
+                && StandingGraphs.streamOf(id.value()).isEmpty()
+                && !StandingGraphs.isScattered(id.value())
+                && ClusterFeature.CODE_DOWNLOAD.isIn(gateway.version().getAsInt());
+    }
+
+    private static boolean isOtherUpload(ProgramCode stored, ProgramCode own) {
+        return !stored.hash().isEmpty() && !stored.hash().equals(own.hash());
+    }
+
+    private synchronized boolean isNew(Submission submission) {
+        if (asked.size() > MOST_REMEMBERED) {
+            asked.remove(asked.iterator().next());
+        }
+        return asked.add(submission);
+    }
+}
