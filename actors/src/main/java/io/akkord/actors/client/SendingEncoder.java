@@ -1,13 +1,16 @@
 package io.akkord.actors.client;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.code.ProgramOrigin;
+import io.akkord.execution.code.ProvidedVersions;
 import io.akkord.execution.code.ShellCode;
 import io.akkord.execution.operation.OperationEncoder;
 import java.io.IOException;
@@ -114,8 +117,12 @@ final class SendingEncoder implements ValueEncoder {
         }
         try {
             ProgramOrigin origin = ProgramOrigin.of(sources, callers);
+            String hash = shell == null ? sender.send(origin) : sender.send(origin, shell.pack());
             return new ProgramCode(
-                    shell == null ? sender.send(origin) : sender.send(origin, shell.pack()), "", named());
+                    hash,
+                    "",
+                    named(),
+                    Attributes.NONE.with(AttributeKeys.LIBRARIES, ProvidedVersions.of(origin.loader())));
         } catch (IOException e) {
             return new ProgramCode("", String.valueOf(e.getMessage()), named());
         }

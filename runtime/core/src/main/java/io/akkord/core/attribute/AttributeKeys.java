@@ -11,6 +11,10 @@ public final class AttributeKeys {
 
     public static final Key<String> OWNER = text("owner");
     public static final Key<String> PROGRAM = text("program");
+
+    /** The versions that an uploaded program has of the libraries that workers supply. */
+    public static final Key<String> LIBRARIES = text("libraries");
+
     public static final Key<String> TRACE_CONTEXT = text("trace-context");
     public static final Key<String> QUERY_ID = text("query-id");
     public static final Key<String> QUERY_STEP = text("query-step");

@@ -80,7 +80,7 @@ public final class WorkerCode {
             return installed.because(
                     "The program has sent its code, which this worker accepts only with akkord.allow-code = on");
         }
-        return new SentCode(program, loader(program.hash(), stores));
+        return new SentCode(program, loader(program, stores));
     }
 
     /** A client in this JVM may have several versions of a program, and the first one must not stand in for the code that is sent. */
@@ -98,11 +98,13 @@ public final class WorkerCode {
         return known.contains(name);
     }
 
-    private ProgramLoader loader(String hash, Stores from) {
+    private ProgramLoader loader(ProgramCode program, Stores from) {
+        String hash = program.hash();
         WeakReference<ProgramLoader> known = loaders.get(hash);
         ProgramLoader loader = known == null ? null : known.get();
         if (loader == null) {
 
+            ProvidedVersions.warnIfOthers(program, classPath);
             loader = new ProgramLoader(hash, from, classPath, serializers);
             loaders.values().removeIf(each -> each.get() == null);
             loaders.put(hash, new WeakReference<>(loader));

@@ -3,11 +3,14 @@ package io.akkord.execution.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.akkord.api.Task;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.log.Logged;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskRun;
@@ -53,6 +56,26 @@ class WorkerCodeTest {
         assertThat(loader.getResourceAsStream("version.txt")).hasContent("2");
         assertThat(loader.loadClass(Task.class.getName())).isSameAs(Task.class);
         assertThat(((SentCode) worker.of(program)).loader()).isSameAs(loader);
+    }
+
+    @Test
+    void aWorkerWarnsOnceIfItReplacesAnotherVersionOfALibrary() throws IOException {
+        Path folder = compiled(1);
+        Path maven =
+                Files.createDirectories(folder.resolve("META-INF/maven/com.fasterxml.jackson.core/jackson-databind"));
+        Files.writeString(maven.resolve("pom.properties"), "version=2.9.1\n");
+        Files.writeString(folder.resolve("version.conf"), "akka.version = \"2.6.20\"\n");
+        String versions = ProvidedVersions.of(loader(folder));
+        ProgramCode plain = sent(folder);
+        ProgramCode program = new ProgramCode(
+                plain.hash(), "", plain.classes(), plain.attributes().with(AttributeKeys.LIBRARIES, versions));
+        WorkerCode worker = worker();
+
+        assertThat(versions).contains("Akka 2.6.20", "Scala 2.13.");
+        assertThat(Logged.during(() -> List.of(program, program).forEach(worker::of)))
+                .singleElement()
+                .asString()
+                .contains("has Jackson 2.9.1", "this worker's Jackson " + PackageVersion.VERSION);
     }
 
     @Test
