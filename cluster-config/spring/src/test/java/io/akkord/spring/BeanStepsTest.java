@@ -3,6 +3,9 @@ package io.akkord.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.FactoryBean;
@@ -180,9 +184,23 @@ class BeanStepsTest {
     }
 
     @Test
-    void lambdasAndPrivateMethodsSeeTheFieldsBehindAProxy() {
+    void lambdasAndPrivateMethodsSeeTheFieldsBehindAProxyAndWarnThatTheyBypassIt() {
+        Logger log = (Logger) LoggerFactory.getLogger("io.akkord.execution");
+        ListAppender<ILoggingEvent> said = new ListAppender<>();
+        said.start();
+        log.addAppender(said);
+
+        assertThat(akkord.compute(ledger("euros").byLambda())).isEqualTo("lambda of euros");
         assertThat(akkord.compute(ledger("subclassed").byLambda())).isEqualTo("lambda of subclassed");
         assertThat(akkord.compute(ledger("subclassed").byPrivateMethod())).isEqualTo("secret of subclassed");
+
+        log.detachAppender(said);
+        assertThat(said.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .filteredOn(text -> text.contains("@Transactional"))
+                .satisfiesExactly(
+                        lambda -> assertThat(lambda).contains("\"subclassed\"", "a lambda that uses `this`"),
+                        method -> assertThat(method).contains("secret", "a private or final method"));
     }
 
     @Test

@@ -60,7 +60,8 @@ final class Captured {
                         codec.instances(),
                         instance,
                         bound.type().parameterType(0),
-                        i == 0 && needsTarget.getAsBoolean()));
+                        i == 0 && needsTarget.getAsBoolean(),
+                        spec));
                 continue;
             }
             Object value = codec.decode(argument);

@@ -1,8 +1,10 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.instance.InstanceUnavailableException;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.type.Notices;
 import java.lang.invoke.SerializedLambda;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +41,14 @@ final class CapturedInstances {
      * @throws InstanceUnavailableException if the instance is not ready, or is of another class by now
      * @throws OperationRefusedException if the call would bypass the instance's proxy
      */
-    static Object find(ProgramInstances instances, String name, Class<?> declared, boolean needsTarget) {
+    static Object find(
+            ProgramInstances instances, String name, Class<?> declared, boolean needsTarget, OperationSpec operation) {
         Object exposed = instances.get(name);
         Object chosen = needsTarget ? instances.target(exposed) : exposed;
         if (declared.isInstance(chosen)) {
+            if (chosen != exposed) {
+                warnOfBypass(declared, name, operation);
+            }
             return chosen;
         }
         if (declared.isInstance(instances.target(exposed))) {
@@ -54,5 +60,17 @@ final class CapturedInstances {
                         + exposed.getClass().getName() + " on this worker, and the operation needs a "
                         + declared.getName(),
                 null);
+    }
+
+    /** This is no error, because the code may need none of the advice, and releases run it. */
+    private static void warnOfBypass(Class<?> type, String bean, OperationSpec operation) {
+        Notices.once(
+                type,
+                operation.methodName(),
+                () -> "The operation " + operation.displayName()
+                        + " runs behind the proxy of the bean \"" + bean + "\", because it is "
+                        + (operation.lambda() ? "a lambda that uses `this`" : "a private or final method")
+                        + ". @Transactional and other advice apply neither to it nor to the methods of this bean that it calls."
+                        + " Refer to a method that is neither private nor final, as in this::method.");
     }
 }
