@@ -88,17 +88,10 @@ final class ServedConnection {
 
     /** Reads the rest of a request. Returns false, and writes nothing, if the client has to come back later. */
     private boolean answer(Wire.Head head, DataInputStream in, DataOutputStream out) throws IOException {
-        String graph = head.graph();
-        if (head.kind() == Wire.RELAYABLE) {
-            return answerRelayable(new Wire.Request(graph, in.readInt()), in, out);
-        }
-        List<Wire.Request> requests =
-                switch (head.kind()) {
-                    case Wire.BATCH -> PartsWire.readBatch(graph, in);
-                    case Wire.PARTS -> List.of(new Wire.Request(graph, in.readInt(), PartsWire.readIndexes(in)));
-                    default -> List.of(new Wire.Request(graph, in.readInt()));
-                };
-        return send(head.kind(), requests, out);
+        List<Wire.Request> requests = Wire.readRequests(head, in);
+        return head.kind() == Wire.RELAYABLE
+                ? answerRelayable(requests.get(0), in, out)
+                : send(head.kind(), requests, out);
     }
 
     private boolean send(int kind, List<Wire.Request> requests, DataOutputStream out) throws IOException {

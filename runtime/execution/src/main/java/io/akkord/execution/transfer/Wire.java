@@ -12,6 +12,7 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +119,15 @@ final class Wire {
             throw new ProtocolException("a graph id of " + length + " bytes");
         }
         return new Head(kind, new String(in.readNBytes(length), StandardCharsets.UTF_8));
+    }
+
+    /** The results that a request asks for, which follow its head. */
+    static List<Request> readRequests(Head head, DataInputStream in) throws IOException {
+        return switch (head.kind()) {
+            case BATCH -> PartsWire.readBatch(head.graph(), in);
+            case PARTS -> List.of(new Request(head.graph(), in.readInt(), PartsWire.readIndexes(in)));
+            default -> List.of(new Request(head.graph(), in.readInt()));
+        };
     }
 
     /** Reads several numbers with one call of the stream. */

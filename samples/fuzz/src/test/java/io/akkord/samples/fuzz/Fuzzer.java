@@ -1,6 +1,7 @@
 package io.akkord.samples.fuzz;
 
 import io.akkord.actors.connection.MessagesFuzzTarget;
+import io.akkord.execution.transfer.TransferFuzzTarget;
 import io.akkord.execution.value.ValuesFuzzTarget;
 import io.akkord.persistence.chain.JournalFuzzTarget;
 import java.io.File;
@@ -16,7 +17,10 @@ import java.util.concurrent.Callable;
 public enum Fuzzer {
     VALUES(ValuesFuzzTarget::new),
     JOURNAL(JournalFuzzTarget::new),
+    SEGMENTS(SegmentsFuzzTarget::new),
+    SNAPSHOTS(SnapshotsFuzzTarget::new),
     MESSAGES(MessagesFuzzTarget::new),
+    TRANSFER(TransferFuzzTarget::new),
     JSON(JsonFuzzTarget::new),
     TIMES(TimesFuzzTarget::new),
     CRON(CronFuzzTarget::new),
