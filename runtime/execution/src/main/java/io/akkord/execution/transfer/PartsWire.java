@@ -136,12 +136,18 @@ final class PartsWire {
                 if (size == LONG_LENGTH) {
                     size = Wire.read(body, Long.BYTES).getLong();
                     left -= Long.BYTES;
+                    if (size <= Integer.MAX_VALUE) {
+                        throw new ProtocolException("a part of only " + size + " bytes with a long length");
+                    }
                 }
                 if (size < 1 || size > left) {
                     throw new ProtocolException("a part of " + size + " bytes where " + left + " are left");
                 }
                 left -= size;
                 parts.add(each.take(body, size));
+            }
+            if (left > 0) {
+                throw new ProtocolException(left + " bytes behind the " + count + " parts that were requested");
             }
             return parts;
         };

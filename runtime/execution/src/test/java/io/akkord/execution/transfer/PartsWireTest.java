@@ -47,4 +47,16 @@ class PartsWireTest {
         return Objects.requireNonNull(Wire.readResponse(in.readUnsignedByte(), in, PartsWire.intake(3, Intake::bytes))
                 .value());
     }
+
+    @Test
+    void aResponseWithMoreThanItsPartsOrWithANeedlessLongLengthIsRefused() {
+        assertRefused(new byte[] {0, 0, 0, 1, 7, 0, 0, 0, 1, 8}, "5 bytes behind the 1 parts");
+        assertRefused(new byte[] {-1, -1, -1, -1, 0, 0, 0, 0, 0, 0, 0, 1, 7}, "long length");
+    }
+
+    private static void assertRefused(byte[] body, String reason) {
+        assertThatThrownBy(() -> PartsWire.intake(1, Intake::bytes).take(new ByteArrayInputStream(body), body.length))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContaining(reason);
+    }
 }
