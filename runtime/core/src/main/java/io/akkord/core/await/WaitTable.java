@@ -372,7 +372,11 @@ public final class WaitTable {
             dueMillis.put(in.unsignedInt(), in.signed());
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
-            hold(in.unsignedInt(), read(in, format), format);
+            int task = in.unsignedInt();
+            if (task >= graph.taskCount()) {
+                throw new IllegalArgumentException("a value is held by task " + task + " of " + graph.taskCount());
+            }
+            hold(task, read(in, format), format);
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
             keptAs(in.text()).add(read(in, format));

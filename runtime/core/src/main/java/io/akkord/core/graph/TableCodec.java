@@ -69,7 +69,16 @@ public final class TableCodec {
                 in.fixedLong(),
                 readFlag(in),
                 in.ints(),
-                kind == number ? ProgramCode.NONE : ProgramCode.read(in, (number & WITH_ATTRIBUTES) != 0));
+                kind == number ? ProgramCode.NONE : readProgram(in, (number & WITH_ATTRIBUTES) != 0));
+    }
+
+    private static ProgramCode readProgram(PackedReader in, boolean hasAttributes) {
+        ProgramCode program = ProgramCode.read(in, hasAttributes);
+        if (hasAttributes && !program.encodesAttributes()) {
+            throw new IllegalArgumentException("a program has attributes, but its reader's version "
+                    + program.readableVersion() + " cannot store them");
+        }
+        return program;
     }
 
     public static void write(PackedWriter out, TaskOptions options) {

@@ -9,6 +9,8 @@ import java.util.Objects;
  */
 public final class PackedReader {
 
+    private static final int HARMLESS_INDEX = 1 << 20;
+
     private final byte[] bytes;
     private final int end;
     private int at;
@@ -89,6 +91,17 @@ public final class PackedReader {
         return values;
     }
 
+    /** Reads the numbers of items that this data also describes, so that a set of them needs little more memory than it. */
+    public int[] indexes() {
+        int[] values = ints();
+        for (int value : values) {
+            if (value < 0 || value >= Math.max(end, HARMLESS_INDEX)) {
+                throw new IllegalArgumentException("a packed index is out of range: " + value + ", at " + at);
+            }
+        }
+        return values;
+    }
+
     public long[] longs() {
         long[] values = new long[length()];
         long before = 0;
@@ -116,6 +129,10 @@ public final class PackedReader {
         int length = length();
         at += length;
         return new String(bytes, at - length, length, StandardCharsets.UTF_8);
+    }
+
+    public int position() {
+        return at;
     }
 
     public boolean atEnd() {

@@ -72,8 +72,8 @@ public final class CallMarks {
         for (int n = in.unsignedInt(); n > 0; n--) {
             limits.put(in.unsignedInt(), in.signed());
         }
-        Arrays.stream(in.ints()).forEach(suspended::set);
-        Arrays.stream(in.ints()).forEach(abandoned::set);
+        Arrays.stream(in.indexes()).forEach(suspended::set);
+        Arrays.stream(in.indexes()).forEach(abandoned::set);
         for (int n = in.unsignedInt(); n > 0; n--) {
             sameAs.put(in.unsignedInt(), in.longs());
         }

@@ -152,14 +152,14 @@ public final class CleanUpTable {
     public void readFrom(PackedReader in) {
         Arrays.stream(in.ints()).forEach(id -> due.add(~id));
         Stream.of(interruptedTasks, untold, interruptedCalls)
-                .forEach(set -> Arrays.stream(in.ints()).forEach(set::set));
+                .forEach(set -> Arrays.stream(in.indexes()).forEach(set::set));
         int parts = in.oneByte();
         cancellation = (parts & HAS_REASON) != 0 ? Optional.of(in.text()) : Optional.empty();
         if ((parts & HAS_CANCELLED_TASKS) != 0) {
-            Arrays.stream(in.ints()).forEach(cancelledTasks::set);
+            Arrays.stream(in.indexes()).forEach(cancelledTasks::set);
         }
         if ((parts & HAS_UNWANTED_EFFECTS) != 0) {
-            Arrays.stream(in.ints()).forEach(unwantedEffects::set);
+            Arrays.stream(in.indexes()).forEach(unwantedEffects::set);
         }
     }
 }

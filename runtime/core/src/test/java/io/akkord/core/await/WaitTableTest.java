@@ -1,6 +1,7 @@
 package io.akkord.core.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
@@ -65,5 +66,16 @@ class WaitTableTest {
 
             assertThat(bytes(copy, format)).as(format.name()).isEqualTo(bytes(table, format));
         }
+    }
+
+    @Test
+    void aStoredValueOfATaskThatTheGraphLacksIsRefused() {
+        WaitTable table = received("a");
+        table.takeSignal(0, NEWEST);
+        PackedReader stored = new PackedReader(bytes(table, NEWEST));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new WaitTable(new CompiledGraph()).readFrom(stored, NEWEST))
+                .withMessageContaining("task 0 of 0");
     }
 }

@@ -205,7 +205,7 @@ public final class CallTable {
     }
 
     public void readResetsFrom(PackedReader in) {
-        discard(in.ints());
+        discard(in.indexes());
         for (int n = in.unsignedInt(); n > 0; n--) {
             resets.put(in.fixedLong(), in.unsignedInt());
         }

@@ -154,9 +154,26 @@ final class SnapshotCodec {
         }
     }
 
-    /** Makes a state that knows nothing yet the one in the bytes. */
+    /**
+     * Makes a state that knows nothing yet the one in the bytes.
+     *
+     * @throws IllegalArgumentException saying what is wrong, whatever the bytes are
+     */
     static void decode(byte[] bytes, GraphTruth truth, SegmentApplier segments) {
         PackedReader in = new PackedReader(bytes);
+        try {
+            read(in, truth, segments);
+        } catch (IllegalArgumentException explained) {
+            throw explained;
+        } catch (RuntimeException e) {
+            // The tables are filled by the code that applies events, which trusts the numbers of tasks and calls.
+            throw new IllegalArgumentException(
+                    "the snapshot refers to a task, call or setting that does not exist, before byte " + in.position(),
+                    e);
+        }
+    }
+
+    private static void read(PackedReader in, GraphTruth truth, SegmentApplier segments) {
         int version = in.oneByte();
         if (version < OLDEST || version > VERSION) {
             throw new IllegalArgumentException(
@@ -175,7 +192,7 @@ final class SnapshotCodec {
         options(in, truth);
         truth.sealed = in.oneByte() == 1;
         int outcome = in.oneByte();
-        truth.outcome = outcome < 0 ? null : GraphStatus.State.values()[outcome];
+        truth.outcome = outcome < 0 ? null : constant(GraphStatus.State.values(), outcome, "outcome");
         truth.message = in.text();
         truth.submittedMillis = in.unsigned();
         truth.endedMillis = in.unsigned();
@@ -205,9 +222,9 @@ final class SnapshotCodec {
         if (form != 0) {
             truth.options = new GraphOptions(
                     Optional.empty(),
-                    ShardingStrategy.values()[in.oneByte()],
-                    Ordering.values()[in.oneByte()],
-                    Durability.values()[in.oneByte()],
+                    constant(ShardingStrategy.values(), in.oneByte(), "sharding strategy"),
+                    constant(Ordering.values(), in.oneByte(), "ordering"),
+                    constant(Durability.values(), in.oneByte(), "durability"),
                     in.oneByte() == 1,
                     in.oneByte() == 1,
                     in.signed(),
@@ -218,6 +235,13 @@ final class SnapshotCodec {
             truth.options = new GraphEvent.SharingSet(in.text(), (int) in.signed(), truth.weight(), "", 0)
                     .applyTo(truth.options());
         }
+    }
+
+    private static <T> T constant(T[] all, int number, String what) {
+        if (number < 0 || number >= all.length) {
+            throw new IllegalArgumentException("the snapshot has the unknown " + what + " " + number);
+        }
+        return all[number];
     }
 
     private static void tasks(PackedReader in, GraphTruth truth) {
@@ -231,6 +255,7 @@ final class SnapshotCodec {
         tasks.digests = in.ints();
         tasks.openInputs = in.ints();
         tasks.openDependents = in.ints();
+        requireWholeColumns(tasks);
         copies(in, truth.copies);
         truth.costs.runMicros = in.ints();
         truth.costs.bytes = in.ints();
@@ -243,6 +268,15 @@ final class SnapshotCodec {
         truth.counts.recomputed = in.unsignedInt();
         truth.counts.attemptsLost = in.unsignedInt();
         countHeld(truth);
+    }
+
+    private static void requireWholeColumns(TaskTable tasks) {
+        if (tasks.flags.length != tasks.count
+                || tasks.places.length != tasks.count
+                || Arrays.stream(columns(tasks)).anyMatch(column -> column.length != tasks.count)) {
+            throw new IllegalArgumentException(
+                    "the snapshot has a column whose length is not that of its " + tasks.count + " tasks");
+        }
     }
 
     private static void countHeld(GraphTruth truth) {
@@ -260,6 +294,10 @@ final class SnapshotCodec {
         truth.failures.firstNode = in.text();
         if (in.oneByte() == 1) {
             truth.failures.first = FailureCodec.read(in);
+            if (truth.failures.firstAttempt < 0) {
+                throw new IllegalArgumentException(
+                        "the snapshot has a failure of the attempt " + truth.failures.firstAttempt);
+            }
         }
     }
 }

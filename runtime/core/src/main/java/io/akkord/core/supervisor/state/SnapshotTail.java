@@ -146,6 +146,10 @@ final class SnapshotTail {
         }
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             truth.version = in.unsignedInt();
+            if (!ClusterFeature.ATTRIBUTES.isIn(truth.version)) {
+                throw new IllegalArgumentException(
+                        "a snapshot of version " + version + " cannot have the cluster version " + truth.version);
+            }
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
             truth.calls().readResetsFrom(in);

@@ -16,6 +16,9 @@ import java.util.Map;
  */
 public final class WorkerTable {
 
+    /** Numbers may have gaps, so the length of a snapshot does not bound the memory that they take. */
+    private static final int MOST_STORED = 1 << 22;
+
     private final List<String> ids = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<String> nodes = new ArrayList<>();
@@ -188,6 +191,10 @@ public final class WorkerTable {
             if (id.isEmpty()) {
                 worker += in.unsignedInt();
                 id = in.text();
+            }
+            if (id.isEmpty() || worker < count() || worker >= Math.min(count, MOST_STORED)) {
+                throw new IllegalArgumentException("the snapshot has the worker \"" + id + "\" with the number "
+                        + worker + " among " + count + ", of at most " + MOST_STORED);
             }
             add(worker, id, in.text());
             adopted.set(worker, in.oneByte() == 1);
