@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import org.slf4j.LoggerFactory;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -39,6 +38,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A node starts with one version of a service after another. [[a|b]] is a in the first version and b in the second. */
 @Timeout(300)

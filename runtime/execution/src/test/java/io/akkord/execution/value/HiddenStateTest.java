@@ -109,8 +109,9 @@ class HiddenStateTest {
     }
 
     static final class Link {
-        static final Link NIL = new Link();
-        Link next = NIL;
+        static final Link ROOT = new Link();
+        Link next = ROOT;
+        String name = "";
     }
 
     static final class Job {
@@ -189,8 +190,15 @@ class HiddenStateTest {
     }
 
     @Test
-    void aSentinelAmongObjectsOfItsClassKeepsItsIdentityEvenIfItIsNotPrivate() {
-        assertThat(sent(new Link()).next).isSameAs(Link.NIL);
+    void aMutableConstantThatIsNotPrivateArrivesWithWhatTheProgramHasPutIntoIt() {
+        Link.ROOT.name = "set by main";
+
+        assertThat(Logged.during(() -> assertThat(sent(new Link()).next)
+                        .isNotSameAs(Link.ROOT)
+                        .hasFieldOrPropertyWithValue("name", "set by main")))
+                .singleElement()
+                .asString()
+                .contains("Link.ROOT");
     }
 
     @Test

@@ -88,11 +88,10 @@ public final class Constants {
         return null;
     }
 
-    /** A class keeps a sentinel to itself, or links its objects to it as to one of them. */
+    /** Other code may have changed a constant that is not private, which the reader's own would then lack. */
     private static boolean isSentinel(Field field, Object value, Object owner) {
         Class<?> holder = field.getDeclaringClass();
-        return (Modifier.isPrivate(field.getModifiers()) && (holder.isInstance(value) || holder.isInstance(owner)))
-                || value.getClass() == owner.getClass();
+        return Modifier.isPrivate(field.getModifiers()) && (holder.isInstance(value) || holder.isInstance(owner));
     }
 
     private static void warnOfCopy(Field field) {
