@@ -58,8 +58,8 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
 
     /**
      * Returns a source that reads MariaDB and MySQL {@code TIMESTAMP} columns as instants. By default, these columns
-     * are read as local times in the time zone of the database session. Call this method after setting the other
-     * options.
+     * are read as local times in the time zone of the database session, with a warning for those that occur twice when
+     * daylight saving time ends. Call this method after setting the other options.
      */
     public Source withInstants() {
         return new RowsWithInstants(this);
@@ -135,16 +135,16 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
             return;
         }
         RowsMemo memo = RowsMemo.of(range);
-        List<TablePoll.Row> rows =
-                database.inTransaction(true, connection -> new TablePoll(this, connection, memo.scale())
-                        .rows(range.from(), range.to(), withInstants));
+        List<RowsJson.Row> rows = database.inTransaction(
+                true, connection -> new RowsJson(new TablePoll(this, connection, memo.scale()), withInstants)
+                        .between(range.from(), range.to()));
         long surplus = rows.size() - memo.planned().rows();
         if (surplus > 0) {
             each.lost(describeMissed(new Counted(range.from(), range.to(), surplus), memo.scale()));
         } else if (surplus < 0) {
             each.lost(describeGone(memo.planned(), rows.size(), memo.scale()));
         }
-        for (TablePoll.Row row : rows) {
+        for (RowsJson.Row row : rows) {
             each.accept(row.offset(), row.json());
         }
     }

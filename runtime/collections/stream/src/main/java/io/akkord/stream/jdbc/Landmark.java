@@ -56,7 +56,7 @@ record Landmark(long offset, Map<String, Integer> hashes) {
                                 || raw instanceof String
                                 || raw instanceof UUID
                                 || raw instanceof Timestamp
-                        ? TablePoll.value(rows, column)
+                        ? RowsJson.value(rows, column)
                         : "";
                 hashes.merge(
                         columns.getColumnLabel(column), String.valueOf(value).hashCode(), Integer::sum);

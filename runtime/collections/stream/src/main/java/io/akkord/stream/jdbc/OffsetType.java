@@ -41,7 +41,6 @@ enum OffsetType {
         };
     }
 
-    /** PostgreSQL's driver tells a zone only by the name of the type. */
     /**
      * The offset after any row that is added now. A database has the real time even if the stream's clock is virtual, and a time without a
      * zone may be that of any place.
@@ -105,7 +104,7 @@ enum OffsetType {
         };
     }
 
-    private static long micros(LocalDateTime time) {
+    static long micros(LocalDateTime time) {
         return Math.addExact(
                 Math.multiplyExact(time.toEpochSecond(ZoneOffset.UTC), 1_000_000),
                 time.get(ChronoField.MICRO_OF_SECOND));

@@ -51,7 +51,7 @@ final class OpenTransactions {
     }
 
     private static List<String> ask(TablePoll poll, String condition) throws SQLException {
-        if (Dialect.of(poll.connection()) != Dialect.POSTGRESQL) {
+        if (poll.dialect() != Dialect.POSTGRESQL) {
             return List.of();
         }
         return Statements.query(

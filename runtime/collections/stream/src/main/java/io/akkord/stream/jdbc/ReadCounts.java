@@ -1,5 +1,6 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.stream.internal.Memos;
 import io.akkord.stream.jdbc.RowsMemo.Counted;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -9,7 +10,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How many rows a stream has read in each part of a table. A part that has more rows later holds rows that were missed.
+ * How many rows a stream has read in each part of a table. A part that later has more rows, or as many with another checksum, holds
+ * rows that were missed.
  *
  * <p>Parts are merged so that their size grows with their age, and the time between two counts of a part grows with its size. Thus the
  * memo has a fixed size, recent rows are checked soon, and a purge of old rows cannot make up for a recent row that was missed.
@@ -33,14 +35,14 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
         List<Counted> parts = new ArrayList<>(List.of(new Counted(poll.scale().lowest(), from, 0)));
         while (from < to) {
             long next = parts.size() < MAX_PARTS / 2 ? to - (to - from) / 2 : to;
-            parts.add(new Counted(from, next, poll.count(from, next)));
+            parts.add(RowsChecksum.count(poll, from, next));
             from = next;
         }
         return new ReadCounts(parts, List.of());
     }
 
     /** Adds a batch, whose rows have these offsets. Further rows may share the last offset. */
-    ReadCounts and(Counted batch, List<Long> offsets, OffsetType scale) {
+    ReadCounts and(Counted batch, List<Long> offsets, TablePoll poll) throws SQLException {
         List<Counted> moreParts = new ArrayList<>(parts);
         Deque<Counted> moreGaps = new ArrayDeque<>(gaps);
         long from = batch.from();
@@ -48,16 +50,16 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
         for (int i = 0; i < offsets.size(); i++) {
             long expected = i == 0 ? batch.from() : offsets.get(i - 1) + 1;
             long offset = offsets.get(i);
-            if (scale == OffsetType.NUMBER && offset > expected) {
+            if (poll.scale() == OffsetType.NUMBER && offset > expected) {
                 moreGaps.add(new Counted(expected, offset, 0));
             }
             if (offset >= expected && offset > from && (i == 0 || i - counted >= offsets.size() - i)) {
-                moreParts.add(new Counted(from, offset, i - counted));
+                moreParts.add(withChecksum(poll, new Counted(from, offset, i - counted)));
                 from = offset;
                 counted = i;
             }
         }
-        moreParts.add(new Counted(from, batch.to(), batch.rows() - counted));
+        moreParts.add(withChecksum(poll, new Counted(from, batch.to(), batch.rows() - counted)));
         moreParts.removeIf(part -> part.from() == part.to());
         while (moreParts.size() > MAX_PARTS) {
             mergeSmallestForTheirAge(moreParts);
@@ -65,6 +67,14 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
         return new ReadCounts(
                 moreParts,
                 moreGaps.stream().skip(Math.max(0, moreGaps.size() - MAX_GAPS)).toList());
+    }
+
+    /** If the rows have changed since they were planned, the reader of the batch reports that. */
+    private static Counted withChecksum(TablePoll poll, Counted planned) throws SQLException {
+        Counted present = planned.rows() > 0 && Memos.mayHaveChecksums()
+                ? RowsChecksum.count(poll, planned.from(), planned.to())
+                : planned;
+        return present.rows() == planned.rows() ? present : planned;
     }
 
     /** The first part, which lies before all rows, stays as it is. */
@@ -108,24 +118,22 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
             TablePoll poll, List<Counted> ranges, Predicate<Counted> which, List<Counted> missed) throws SQLException {
         List<Counted> counted = new ArrayList<>();
         for (Counted range : ranges) {
-            long rows = which.test(range) ? count(poll, range) : range.rows();
-            if (rows > range.rows()) {
-                missed.add(new Counted(range.from(), range.to(), rows - range.rows()));
+            Counted present = which.test(range) ? count(poll, range) : range;
+            if (present.gainedSince(range) > 0) {
+                missed.add(new Counted(range.from(), range.to(), present.gainedSince(range)));
             }
-            counted.add(new Counted(range.from(), range.to(), rows));
+            counted.add(present);
         }
         return counted;
     }
 
     /** A single query for a huge part could exceed a timeout. */
-    private static long count(TablePoll poll, Counted range) throws SQLException {
-        long rows = 0;
-        long from = range.from();
+    private static Counted count(TablePoll poll, Counted range) throws SQLException {
+        Counted done = Counted.noneAt(range.from());
         for (long left = range.rows() / ROWS_PER_QUERY + 1; left > 0; left--) {
-            long to = from + Long.divideUnsigned(range.to() - from, left);
-            rows += poll.count(from, to);
-            from = to;
+            long to = done.to() + Long.divideUnsigned(range.to() - done.to(), left);
+            done = done.and(RowsChecksum.count(poll, done.to(), to));
         }
-        return rows;
+        return done;
     }
 }

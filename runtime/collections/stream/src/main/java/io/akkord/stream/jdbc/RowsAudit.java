@@ -171,7 +171,7 @@ final class RowsAudit {
     }
 
     void add(Counted batch, List<Long> offsets) throws SQLException {
-        counts = counts.and(batch, offsets, poll.scale());
+        counts = counts.and(batch, offsets, poll);
         landmarks = Landmark.below(poll, batch.to());
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.stream.jdbc;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.akkord.formats.json.JsonText;
 import io.akkord.stream.connect.Range;
 import java.io.IOException;
@@ -15,15 +16,33 @@ import java.util.Optional;
  */
 record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit, Optional<Checks> checks) {
 
-    /** So many rows are from one offset up to another. */
-    record Counted(long from, long to, long rows) {
+    /**
+     * So many rows are from one offset up to another.
+     *
+     * @param sum is their {@link RowsChecksum}. It is empty without rows, and for those that were last counted below cluster version 4
+     */
+    record Counted(long from, long to, long rows, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> sum) {
+
+        Counted(long from, long to, long rows) {
+            this(from, to, rows, Optional.empty());
+        }
 
         static Counted noneAt(long offset) {
             return new Counted(offset, offset, 0);
         }
 
         Counted and(Counted next) {
-            return new Counted(from, next.to, rows + next.rows);
+            Optional<Integer> both = rows == 0
+                    ? next.sum
+                    : next.rows == 0 ? sum : sum.flatMap(own -> next.sum.map(other -> RowsChecksum.plus(own, other)));
+            return new Counted(from, next.to, rows + next.rows, both);
+        }
+
+        /** How many of these rows are certain to be new since an earlier count of the same range. */
+        long gainedSince(Counted earlier) {
+            boolean hasOtherRows =
+                    rows == earlier.rows && sum.isPresent() && earlier.sum.isPresent() && !sum.equals(earlier.sum);
+            return hasOtherRows ? 1 : Math.max(0, rows - earlier.rows);
         }
     }
 

@@ -5,7 +5,6 @@ import io.akkord.stream.jdbc.RowsMemo.Audit;
 import io.akkord.stream.jdbc.RowsMemo.Checks;
 import io.akkord.stream.jdbc.RowsMemo.Counted;
 import io.akkord.stream.jdbc.RowsMemo.Horizon;
-import io.akkord.table.internal.jdbc.Dialect;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -157,7 +156,7 @@ final class RowsSurvey {
                         || request.millis() - horizon.seenMillis()
                                 >= poll.source().settlingMillis())
                 && !OpenTransactions.anyWrites(poll, horizon.awaited().orElse(List.of()))
-                && (!Dialect.of(poll.connection()).showsUncommittedRows()
+                && (!poll.dialect().showsUncommittedRows()
                         || poll.uncommittedOffsets(from, horizon.seen()).equals(poll.offsets(from, horizon.seen())));
         if (settles) {
             horizon = Horizon.at(horizon.seen());
@@ -176,7 +175,7 @@ final class RowsSurvey {
             to = offset + 1;
             ready++;
         }
-        if (to - from != ready && Dialect.of(poll.connection()).showsUncommittedRows()) {
+        if (to - from != ready && poll.dialect().showsUncommittedRows()) {
             int matched = 0;
             for (long offset : poll.uncommittedOffsets(from, to)) {
                 if (matched == ready || offset != offsets.get(matched)) {

@@ -1,35 +1,51 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.formats.json.JsonText;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.internal.jdbc.Dialect;
 import io.akkord.table.internal.jdbc.Statements;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.time.LocalDateTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the queries on a growing table. Each sees what was committed when it began. */
-record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
+/** Runs the queries on a growing table. Each sees what was committed when it began. An instance serves one transaction. */
+final class TablePoll {
 
-    record Row(long offset, byte[] json) {}
+    /** A condition in which {@code #} stands for the growing column. */
+    private record Where(String sql, List<Object> values) {
+        static final Where ALL = new Where("1 = 1", List.of());
 
-    private static final String BETWEEN = "# >= ? AND # < ?";
+        Where and(String more, Object... moreValues) {
+            return new Where(
+                    sql + " AND " + more,
+                    Stream.concat(values.stream(), Stream.of(moreValues)).toList());
+        }
+    }
+
+    private final GrowingRows source;
+    private final Connection connection;
+    private final OffsetType scale;
+    private final Dialect dialect;
+    private final SessionZone zone;
+    private @Nullable Boolean holdsInstants;
+
+    TablePoll(GrowingRows source, Connection connection, OffsetType scale) throws SQLException {
+        this.source = source;
+        this.connection = connection;
+        this.scale = scale;
+        this.dialect = Dialect.of(connection);
+        this.zone = new SessionZone(connection);
+    }
 
     static OffsetType scaleOf(GrowingRows source, Connection connection) throws SQLException {
-        return new TablePoll(source, connection, OffsetType.NUMBER).ask("#", "1 = 0", 0, rows -> {
+        TablePoll poll = new TablePoll(source, connection, OffsetType.NUMBER);
+        return poll.ask(poll.column(), "1 = 0", 0, rows -> {
             String type = rows.getMetaData().getColumnTypeName(1);
             return OffsetType.of(rows.getMetaData(), 1)
                     .orElseThrow(() -> new StreamException("the column " + source.column() + " has the type " + type
@@ -37,8 +53,33 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
         });
     }
 
+    GrowingRows source() {
+        return source;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    OffsetType scale() {
+        return scale;
+    }
+
+    Dialect dialect() {
+        return dialect;
+    }
+
+    SessionZone zone() {
+        return zone;
+    }
+
+    /** The growing column as a query names it. */
+    String column() {
+        return "q." + source.column();
+    }
+
     void requireValues() throws SQLException {
-        if (ask("#", "# IS NULL", 1, ResultSet::next)) {
+        if (ask(column(), "# IS NULL", 1, ResultSet::next)) {
             throw new StreamException("a row has no " + source.column()
                     + ", and would never be read; give it one, or leave it out in the query");
         }
@@ -46,31 +87,32 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
 
     /** The offset after all rows, or the lowest offset if there are none. */
     long end() throws SQLException {
-        return offset("max(#)", "1 = 1").orElse(scale.lowest() - 1) + 1;
+        return extreme(true, Where.ALL).orElse(scale.lowest() - 1) + 1;
     }
 
     /** The offset after the rows below a limit, or the lowest offset if there are none. */
     long endBelow(long limit) throws SQLException {
-        return offset("max(#)", "# < ?", limit).orElse(scale.lowest() - 1) + 1;
+        return extreme(true, below(Where.ALL, limit)).orElse(scale.lowest() - 1) + 1;
     }
 
     OptionalLong first() throws SQLException {
-        return offset("min(#)", "1 = 1");
+        return extreme(false, Where.ALL);
     }
 
     /** The offsets of as many rows as a batch may have, in ascending order. */
     List<Long> offsets(long from, long to) throws SQLException {
+        if (from >= to) {
+            return List.of();
+        }
         // Without a limit in the query, PostgreSQL may sort the whole backlog for each batch.
-        String limit = Dialect.of(connection) == Dialect.POSTGRESQL ? " LIMIT " + source.batchRows() : "";
-        return from >= to
-                ? List.of()
-                : ask(
-                        "#",
-                        BETWEEN + " ORDER BY #" + limit,
-                        source.batchRows(),
-                        Statements.eachRow(row -> scale.offset(row, 1)),
-                        from,
-                        to);
+        String limit = dialect == Dialect.POSTGRESQL ? " LIMIT " + source.batchRows() : "";
+        Where range = between(from, to);
+        return ask(
+                offsetColumns(),
+                range.sql() + " ORDER BY #" + limit,
+                source.batchRows(),
+                Statements.eachRow(this::offsetOf),
+                range.values().toArray());
     }
 
     /** Includes the rows of open transactions. */
@@ -85,81 +127,88 @@ record TablePoll(GrowingRows source, Connection connection, OffsetType scale) {
     }
 
     long count(long from, long to) throws SQLException {
-        return from >= to ? 0 : ask("count(*)", BETWEEN, 0, rows -> rows.next() ? rows.getLong(1) : 0, from, to);
+        return from >= to ? 0 : askBetween("count(*)", from, to, rows -> rows.next() ? rows.getLong(1) : 0);
     }
 
-    /** Returns the rows in a fixed order, also where offsets are equal. */
-    List<Row> rows(long from, long to, boolean withInstants) throws SQLException {
-        List<String> instants = withInstants ? ask("q.*", "1 = 0", 0, this::hiddenInstants) : List.of();
-        StringBuilder what = new StringBuilder("#, q.*");
-        for (String label : instants) {
-            what.append(", UNIX_TIMESTAMP(q.")
-                    .append(Statements.quote(connection, label))
-                    .append(')');
+    /** Whether the growing column may have a {@link RepeatedHour}. */
+    boolean mayRepeatTimes() {
+        return dialect == Dialect.MYSQL && scale == OffsetType.TIMESTAMP;
+    }
+
+    /** What a query must select first for {@link #offsetOf}. */
+    String offsetColumns() {
+        return mayRepeatTimes() ? column() + ", UNIX_TIMESTAMP(" + column() + ")" : column();
+    }
+
+    long offsetOf(ResultSet row) throws SQLException {
+        long local = scale.offset(row, 1);
+        Optional<RepeatedHour> hour = repeatedHour(local);
+        return hour.isPresent() ? hour.get().offset(row.getBigDecimal(2)) : local;
+    }
+
+    /** A {@code DATETIME} has no instants that could tell the two passes apart. */
+    private Optional<RepeatedHour> repeatedHour(long offset) throws SQLException {
+        Optional<ZoneOffsetTransition> change =
+                mayRepeatTimes() ? zone.overlapAt((LocalDateTime) scale.value(offset)) : Optional.empty();
+        return change.isPresent() && holdsInstants() ? change.map(RepeatedHour::new) : Optional.empty();
+    }
+
+    private boolean holdsInstants() throws SQLException {
+        if (holdsInstants == null) {
+            holdsInstants = ask(column(), "1 = 0", 0, rows -> dialect.hidesInstants(rows.getMetaData(), 1));
         }
-        List<Row> all = ask(what.toString(), BETWEEN, 0, Statements.eachRow(row -> row(row, instants)), from, to);
-        all.sort(Comparator.comparingLong(Row::offset).thenComparing(Row::json, Arrays::compare));
-        return all;
+        return holdsInstants;
     }
 
-    private List<String> hiddenInstants(ResultSet rows) throws SQLException {
-        List<String> labels = new ArrayList<>();
-        for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
-            if (Dialect.of(connection).hidesInstants(rows.getMetaData(), column)) {
-                labels.add(rows.getMetaData().getColumnLabel(column));
-            }
+    private Where between(long from, long to) throws SQLException {
+        RepeatedHour hour = repeatedHour(from).orElse(null);
+        return below(
+                hour == null
+                        ? Where.ALL.and("# >= ?", scale.value(from))
+                        : Where.ALL.and("# > ? AND UNIX_TIMESTAMP(#) >= ?", hour.before(), hour.seconds(from)),
+                to);
+    }
+
+    private Where below(Where where, long to) throws SQLException {
+        RepeatedHour hour = repeatedHour(to).orElse(null);
+        return hour == null
+                ? where.and("# < ?", scale.value(to))
+                : where.and("# < ? AND UNIX_TIMESTAMP(#) < ?", hour.after(), hour.seconds(to));
+    }
+
+    /** Returns the highest or the lowest offset of some rows. */
+    private OptionalLong extreme(boolean isHighest, Where where) throws SQLException {
+        String function = isHighest ? "max" : "min";
+        OptionalLong found = ask(
+                function + "(" + column() + ")",
+                where,
+                rows -> hasValue(rows) ? OptionalLong.of(scale.offset(rows, 1)) : OptionalLong.empty());
+        RepeatedHour hour = found.isPresent() ? repeatedHour(found.getAsLong()).orElse(null) : null;
+        if (hour == null) {
+            return found;
         }
-        return labels;
+        return ask(
+                function + "(UNIX_TIMESTAMP(" + column() + "))",
+                where.and("# > ? AND # < ?", hour.before(), hour.after()),
+                rows -> hasValue(rows) ? OptionalLong.of(hour.offset(rows.getBigDecimal(1))) : found);
     }
 
-    private Row row(ResultSet row, List<String> instants) throws SQLException {
-        ResultSetMetaData columns = row.getMetaData();
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        int column = 2;
-        for (; column <= columns.getColumnCount() - instants.size(); column++) {
-            fields.put(columns.getColumnLabel(column), value(row, column));
-        }
-        for (String label : instants) {
-            BigDecimal seconds = row.getBigDecimal(column++);
-            fields.computeIfPresent(
-                    label,
-                    (same, local) ->
-                            Instant.EPOCH.plusNanos(seconds.movePointRight(9).longValue()));
-        }
-        return new Row(scale.offset(row, 1), JsonText.of(fields));
+    private static boolean hasValue(ResultSet rows) throws SQLException {
+        return rows.next() && rows.getObject(1) != null;
     }
 
-    /** What JSON has no form for is text. */
-    static @Nullable Object value(ResultSet row, int column) throws SQLException {
-        Object value = row.getObject(column);
-        if (value == null || value instanceof Number || value instanceof Boolean || value instanceof byte[]) {
-            return value;
-        }
-        return switch (OffsetType.of(row.getMetaData(), column).orElse(OffsetType.NUMBER)) {
-            case TIMESTAMP -> OffsetType.localTime(row, column);
-            case INSTANT -> row.getObject(column, OffsetDateTime.class).toInstant();
-            case NUMBER -> row.getString(column);
-        };
+    <T> T askBetween(String what, long from, long to, Statements.Reader<T> reader) throws SQLException {
+        return ask(what, between(from, to), reader);
     }
 
-    private OptionalLong offset(String what, String where, long... offsets) throws SQLException {
-        Statements.Reader<OptionalLong> reader = rows -> rows.next() && rows.getObject(1) != null
-                ? OptionalLong.of(scale.offset(rows, 1))
-                : OptionalLong.empty();
-        return ask(what, where, 0, reader, offsets);
+    private <T> T ask(String what, Where where, Statements.Reader<T> reader) throws SQLException {
+        return ask(what, where.sql(), 0, reader, where.values().toArray());
     }
 
-    /** In {@code what} and {@code where}, {@code #} stands for the growing column. */
-    <T> T ask(String what, String where, int maxRows, Statements.Reader<T> reader, long... offsets)
+    /** In {@code where}, {@code #} stands for the growing column. */
+    <T> T ask(String what, String where, int maxRows, Statements.Reader<T> reader, Object... values)
             throws SQLException {
-        String column = "q." + source.column();
-        String sql = "SELECT " + what.replaceFirst("#", Matcher.quoteReplacement(column)) + " FROM (" + source.query()
-                + "\n) q WHERE " + where.replace("#", column);
-        return Statements.query(
-                connection,
-                sql,
-                maxRows,
-                reader,
-                Arrays.stream(offsets).mapToObj(scale::value).toArray());
+        String sql = "SELECT " + what + " FROM (" + source.query() + "\n) q WHERE " + where.replace("#", column());
+        return Statements.query(connection, sql, maxRows, reader, values);
     }
 }

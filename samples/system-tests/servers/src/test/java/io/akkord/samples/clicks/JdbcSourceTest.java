@@ -381,6 +381,80 @@ class JdbcSourceTest {
         assertThat(List.of(names(), losses)).containsExactly("2020-03-29T02:30" + "2020-03-29T03:10", List.of());
     }
 
+    /** Inserts a row so many minutes after the clocks of Berlin went back from 3:00 to 2:00. */
+    private void insertAroundAutumn(String name, int minutes) throws Exception {
+        database.execute("INSERT INTO events (name, at) VALUES ('" + name + "', from_unixtime("
+                + (1_603_587_600 + 60 * minutes) + "))");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void rowsOfTheHourThatIsRepeatedInAutumnAreReadOnceAndInOrder(boolean hasIndex, boolean isLive) throws Exception {
+        create(MARIADB, "at");
+        if (hasIndex) {
+            database.execute("CREATE INDEX by_time ON events (at)");
+        }
+        source = MARIADB.jdbc(MariaDbServer.IN_BERLIN)
+                .rows("SELECT * FROM events", "at")
+                .withBatchRows(2)
+                .withInstants();
+        char name = 'a';
+        for (int minutes : new int[] {-61, -60, -30, -1, 0, 10, 30, 59, 60, 61}) {
+            insertAroundAutumn(String.valueOf(name++), minutes);
+            poll(isLive ? 3 : 0);
+        }
+        poll(8);
+
+        assertThat(List.of(names(), losses, lag())).containsExactly("abcdefghij", List.of(), 0L);
+        assertThat(JsonText.parse(Order.class, rows.get(6)).at()).isEqualTo("2020-10-25T01:30:00Z");
+    }
+
+    @Test
+    void aTimestampThatIsDeliveredAsAnAmbiguousLocalTimeIsReported() throws Exception {
+        create(MARIADB, "id");
+        source = MARIADB.jdbc(MariaDbServer.IN_BERLIN).rows("SELECT * FROM events", "id");
+        insertAroundAutumn("a", -61);
+        insertAroundAutumn("b", 60);
+        assertThat(Warnings.during(() -> poll(3))).isEmpty();
+
+        insertAroundAutumn("c", 30);
+
+        assertThat(Warnings.during(() -> poll(3))).containsOnlyOnce("withInstants");
+        assertThat(names()).isEqualTo("abc");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL,id", "POSTGRESQL,at", "MARIADB,id", "MARIADB,at"})
+    void aLateRowIsReportedAlthoughADeletionKeepsTheNumberOfRows(TestDatabase in, String column) throws Exception {
+        create(in, column);
+        in.execute(IntStream.range(1, 100)
+                .mapToObj(n -> "(" + 2 * n + ", 'a', '2020-01-01 00:00:00." + (100 + 2 * n) + "')")
+                .collect(Collectors.joining(",", "INSERT INTO events VALUES ", "")));
+        poll(2);
+        assertThat(names()).hasSize(99);
+
+        executeAndPoll(
+                "DELETE FROM events WHERE id = 20; INSERT INTO events VALUES (21, 'x', '2020-01-01 00:00:00.121')");
+
+        assertOneLoss("1 rows whose " + column);
+    }
+
+    @Test
+    void aMemoWithoutChecksumsGainsThemAtItsNextCount() throws Exception {
+        create(POSTGRESQL, "at");
+        executeAndPoll("INSERT INTO events (name, at) SELECT 'a', timestamptz '2020-01-01 00:00Z' + n * interval '1 h'"
+                + " FROM generate_series(1, 20) n");
+        Range read = last.get("rows");
+        String released = read.memo().replaceAll(",\"sum\":\\w+", "");
+        last.put("rows", new Range("rows", read.from(), read.to(), read.end(), released));
+        poll(1);
+        assertThat(losses).isEmpty();
+
+        executeAndPoll("UPDATE events SET at = at + interval '1 s' WHERE id = 3");
+
+        assertOneLoss("appeared after the stream had passed them");
+    }
+
     @Test
     void aDatetimeoffsetOfSqlServerMayBeTheGrowingColumn() throws Exception {
         create(POSTGRESQL, "at");
@@ -388,7 +462,12 @@ class JdbcSourceTest {
             source = server.jdbc().rows("SELECT * FROM events", "at");
             executeAndPoll(insert("a"));
             executeAndPoll(insert("b"));
+            assertThat(List.of(names(), losses)).containsExactly("ab", List.of());
+
+            executeAndPoll(insert("c", "d"));
+            executeAndPoll(insert("e"));
+            executeAndPoll("UPDATE events SET at = at + interval '1 us' WHERE name = 'c'");
         }
-        assertThat(List.of(names(), losses)).containsExactly("ab", List.of());
+        assertOneLoss("appeared after the stream had passed them");
     }
 }

@@ -27,6 +27,18 @@ final class MariaDbServer {
             kill -KILL $!; wait; rm -rf "$PWD"
             """;
 
+    /** The server has no named zones until they are loaded. This one has the two changes of Berlin's clocks in 2020. */
+    private static final String ZONE =
+            """
+            INSERT INTO mysql.time_zone VALUES (1, 'N');
+            INSERT INTO mysql.time_zone_name VALUES ('Berlin', 1);
+            INSERT INTO mysql.time_zone_transition_type VALUES (1, 0, 3600, 0, 'CET'), (1, 1, 7200, 1, 'CEST');
+            INSERT INTO mysql.time_zone_transition VALUES (1, 1585443600, 1), (1, 1603587600, 0);
+            """;
+
+    /** The parameters of a URL whose sessions have that zone. */
+    static final String IN_BERLIN = "?forceConnectionTimeZoneToSession=false&sessionVariables=time_zone='Berlin'";
+
     private static Process shell;
 
     private MariaDbServer() {}
@@ -40,8 +52,9 @@ final class MariaDbServer {
         Path directory = Files.createTempDirectory("akkord-mariadb-");
         Files.writeString(
                 directory.resolve("init.sql"),
-                "CREATE DATABASE streams;\nGRANT ALL ON streams.* TO '%s'@'127.0.0.1' IDENTIFIED BY '%s';\n"
-                        .formatted(user, password));
+                ZONE
+                        + "CREATE DATABASE streams;\nGRANT ALL ON streams.* TO '%s'@'127.0.0.1' IDENTIFIED BY '%s';\n"
+                                .formatted(user, password));
         String port = FreePorts.choose(1).get(0).toString();
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", SCRIPT).directory(directory.toFile());
         builder.environment().put("PORT", port);
