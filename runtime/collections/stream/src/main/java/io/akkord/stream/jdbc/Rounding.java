@@ -1,6 +1,5 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.stream.internal.StreamLog;
 import io.akkord.table.internal.jdbc.Dialect;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import java.math.BigDecimal;
@@ -9,39 +8,21 @@ import java.math.MathContext;
 import java.sql.Types;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Warns of values that their column rounds. They are not refused, because a released program may rely on the rounding. */
+/** Tells which values a column rounds. */
 final class Rounding {
-
-    private record Place(String sink, TargetColumn column) {}
-
-    private static final Set<Place> REPORTED = ConcurrentHashMap.newKeySet();
 
     /** MariaDB reports this scale for a FLOAT or DOUBLE that declares none. */
     private static final int NO_SCALE = 31;
 
     private Rounding() {}
 
-    /** Warns once for each column in the life of a worker. */
-    static void check(String sink, TargetColumn column, Stream<@Nullable Object> values) {
-        Place place = new Place(sink, column);
-        if (column.dialect() != Dialect.SQLITE
-                && !REPORTED.contains(place)
-                && values.anyMatch(value -> isRounded(column, value))
-                && REPORTED.add(place)) {
-            StreamLog.warn("The column " + column.name() + " of type " + column.typeName()
-                    + " rounds the values that a stream writes to " + sink
-                    + ". Round them in the program if that is intended, or else change the type of the column.");
+    static boolean isRounded(TargetColumn column, Object value) {
+        if (column.dialect() == Dialect.SQLITE) {
+            return false;
         }
-    }
-
-    private static boolean isRounded(TargetColumn column, @Nullable Object value) {
         if (value instanceof Temporal time && time.isSupported(ChronoField.NANO_OF_DAY)) {
-            return isRounded(column, time.getLong(ChronoField.NANO_OF_DAY));
+            return roundsTime(column, time.getLong(ChronoField.NANO_OF_DAY));
         }
         boolean isExactOrFinite = value instanceof BigDecimal
                 || value instanceof BigInteger
@@ -49,10 +30,10 @@ final class Rounding {
                 || value instanceof Integer
                 || ((value instanceof Double || value instanceof Float)
                         && Double.isFinite(((Number) value).doubleValue()));
-        return isExactOrFinite && isRounded(column, new BigDecimal(String.valueOf(value)).stripTrailingZeros());
+        return isExactOrFinite && roundsNumber(column, new BigDecimal(String.valueOf(value)).stripTrailingZeros());
     }
 
-    private static boolean isRounded(TargetColumn column, long nanos) {
+    private static boolean roundsTime(TargetColumn column, long nanos) {
         return switch (column.type()) {
             case Types.DATE -> nanos != 0;
             case Types.TIME, Types.TIME_WITH_TIMEZONE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> nanos
@@ -63,7 +44,7 @@ final class Rounding {
     }
 
     /** A floating-point column keeps a number if it gives the same digits back. */
-    private static boolean isRounded(TargetColumn column, BigDecimal number) {
+    private static boolean roundsNumber(TargetColumn column, BigDecimal number) {
         boolean isFloating =
                 column.type() == Types.REAL || column.type() == Types.FLOAT || column.type() == Types.DOUBLE;
         if (!isFloating) {

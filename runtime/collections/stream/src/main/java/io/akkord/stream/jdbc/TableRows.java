@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records of one class into a table, within one transaction. */
@@ -34,12 +35,18 @@ final class TableRows {
         Object of(Record record) {
             return TargetColumn.plain(JavaTypes.valueOf(component, record));
         }
+
+        List<Object> presentIn(List<Record> records) {
+            return records.stream()
+                    .flatMap(record -> Stream.ofNullable(of(record)))
+                    .toList();
+        }
     }
 
     private static final int NOT_SUPPORTED_IN_BULK = 1295;
 
     private final Connection connection;
-    private final String sinkName;
+    private final SinkWarnings warnings;
     private final Class<?> type;
     private final Map<String, Field> fields = new HashMap<>();
     private final UpsertSql sql;
@@ -47,7 +54,7 @@ final class TableRows {
 
     TableRows(Connection connection, Upsert sink, Class<?> type) throws SQLException {
         this.connection = connection;
-        this.sinkName = sink.name();
+        this.warnings = new SinkWarnings(sink.name());
         this.type = type;
         List<TargetColumn> columns = sink.columns(connection);
         Set<TargetColumn> keyColumns = keyColumns(sink, columns);
@@ -106,6 +113,12 @@ final class TableRows {
         boolean needsUtc = fields.values().stream()
                 .anyMatch(field -> field.column().hidesInstants()
                         && latest.stream().anyMatch(record -> field.of(record) instanceof OffsetDateTime));
+        SessionZone zone = new SessionZone(connection);
+        for (Field field : fields.values()) {
+            if (field.column().hidesInstants()) {
+                warnings.checkLocalTimes(field.column(), field.presentIn(latest), zone, needsUtc);
+            }
+        }
         if (sql.dialect() == Dialect.POSTGRESQL) {
             // Its driver gives the session the zone of this JVM.
             Statements.update(connection, "SET LOCAL TIME ZONE 'UTC'");
@@ -113,9 +126,7 @@ final class TableRows {
             Statements.update(connection, "SET @akkord_zone = @@time_zone, time_zone = '+00:00'");
         }
         write(latest);
-        fields.values()
-                .forEach(field ->
-                        Rounding.check(sinkName, field.column(), latest.stream().<@Nullable Object>map(field::of)));
+        fields.values().forEach(field -> warnings.checkRounding(field.column(), field.presentIn(latest)));
         // After a failure, the connection is not used again.
         if (needsUtc) {
             Statements.update(connection, "SET time_zone = @akkord_zone");
@@ -134,6 +145,9 @@ final class TableRows {
         // it
         // uses up the numbers of a sequence.
         List<Record> absent = upsert.isPresent() && writesWholeRows ? records : execute(sql.update(), records);
+        if (upsert.isEmpty() && !absent.isEmpty() && sql.lacksUniqueKey(connection)) {
+            warnings.warnOfUnprotectedInserts();
+        }
         List<Record> skipped = execute(upsert.orElseGet(sql::insertIfAbsent), absent);
         // With this option of MySQL, an update that changes nothing looks like an absent row, and is repeated out of
         // order.
@@ -185,6 +199,10 @@ final class TableRows {
                 statement.addBatch();
             }
             int[] counts = statement.executeBatch();
+            // The native upsert of MySQL counts an updated row twice.
+            if (command.equals(sql.update())) {
+                IntStream.of(counts).filter(rows -> rows > 1).findFirst().ifPresent(warnings::warnOfSeveralRows);
+            }
             return IntStream.range(0, counts.length)
                     .filter(at -> counts[at] <= 0)
                     .mapToObj(records::get)

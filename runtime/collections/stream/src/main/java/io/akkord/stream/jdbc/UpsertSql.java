@@ -55,14 +55,12 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
     Optional<Command> upsert(Connection connection) throws SQLException {
         String values = " VALUES (" + each(all(), "?", ", ") + ")";
         String sql = null;
-        if (dialect == Dialect.POSTGRESQL
-                && uniqueIndexes(connection, POSTGRESQL_INDEXES, table).contains(Set.copyOf(key))) {
+        if (dialect == Dialect.POSTGRESQL && uniqueIndexes(connection).contains(Set.copyOf(key))) {
             sql = insert() + values + " ON CONFLICT (" + String.join(", ", key) + ") DO UPDATE SET "
                     + each(assigned(), "%1$s = EXCLUDED.%1$s", ", ");
         } else if (dialect == Dialect.MYSQL
                 // A conflict in any other unique index would overwrite the row of another key.
-                && uniqueIndexes(connection, "SHOW INDEX FROM " + table + " WHERE Non_unique = 0")
-                        .equals(Set.of(Set.copyOf(key)))) {
+                && uniqueIndexes(connection).equals(Set.of(Set.copyOf(key)))) {
             sql = insert() + values + " ON DUPLICATE KEY UPDATE " + each(assigned(), "%1$s = VALUES(%1$s)", ", ");
         } else if (dialect == Dialect.SQL_SERVER) {
             String columns = " (" + String.join(", ", all()) + ")";
@@ -74,9 +72,14 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
         return Optional.ofNullable(sql).map(text -> new Command(text, all()));
     }
 
+    /** Whether no index keeps another writer from inserting the same key. It is known only for PostgreSQL and MySQL. */
+    boolean lacksUniqueKey(Connection connection) throws SQLException {
+        return (dialect == Dialect.POSTGRESQL || dialect == Dialect.MYSQL)
+                && uniqueIndexes(connection).stream().noneMatch(key::containsAll);
+    }
+
     /** Returns the columns of each index. A prefix of a column or an expression has a name that no column has. */
-    private static Set<Set<String>> uniqueIndexes(Connection connection, String query, Object... values)
-            throws SQLException {
+    private Set<Set<String>> uniqueIndexes(Connection connection) throws SQLException {
         Statements.Reader<Set<Set<String>>> reader = rows -> {
             Map<String, Set<String>> indexes = new HashMap<>();
             while (rows.next()) {
@@ -86,7 +89,9 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
             }
             return Set.copyOf(indexes.values());
         };
-        return Statements.query(connection, query, 0, reader, values);
+        return dialect == Dialect.POSTGRESQL
+                ? Statements.query(connection, POSTGRESQL_INDEXES, 0, reader, table)
+                : Statements.query(connection, "SHOW INDEX FROM " + table + " WHERE Non_unique = 0", 0, reader);
     }
 
     private String insert() {

@@ -116,6 +116,48 @@ class JdbcSinkTest {
                 .isEqualTo(times);
     }
 
+    @Test
+    void aLocalTimeThatNamesNoSingleInstantIsReportedOnce() throws Exception {
+        create(MARIADB, "k timestamp PRIMARY KEY, v timestamp NULL");
+        jdbc = MARIADB.jdbc(MariaDbServer.IN_BERLIN);
+        LocalDateTime repeated = LocalDateTime.parse("2020-10-25T02:30");
+        Instant second = Instant.parse("2020-10-25T01:30:00Z");
+
+        assertThat(Warnings.during(() -> {
+                    write(new Row(repeated.minusMinutes(31), repeated.plusMinutes(30)));
+                    write(new Row(second, second), new Row(second.minusSeconds(3600), null));
+                }))
+                .isEmpty();
+        assertThat(MARIADB.query("SELECT unix_timestamp(k) - " + second.getEpochSecond() + " FROM target ORDER BY k"))
+                .containsExactly("-5460", "-3600", "0");
+        assertThat(Warnings.during(() -> {
+                    write(new Row(repeated, null));
+                    write(new Row(repeated, null));
+                }))
+                .containsOnlyOnce("occurs twice");
+        assertThat(Warnings.during(() -> write(new Row(second, repeated.plusDays(1)))))
+                .containsOnlyOnce("as UTC");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void insertsThatNoUniqueIndexProtectsAreReportedOnce(TestDatabase in) throws Exception {
+        create(in, "k int UNIQUE, v int UNIQUE");
+        jdbc = in.jdbc("?test=unprotected");
+        in.execute("DROP TABLE IF EXISTS unprotected; CREATE TABLE unprotected (k int, v int, UNIQUE (k, v))");
+        Sink<Record> sink = jdbc.upsert("unprotected", "k");
+        assertThat(Warnings.during(() -> write(new Row(1, 1)))).isEmpty();
+
+        assertThat(Warnings.during(() -> {
+                    sink.write(new BatchId(series, batch++), List.of(new Row(1, 1)));
+                    sink.write(new BatchId(series, batch++), List.of(new Row(2, 1)));
+                }))
+                .containsOnlyOnce("no unique index");
+        in.execute("INSERT INTO unprotected (k) VALUES (3), (3)");
+        assertThat(Warnings.during(() -> sink.write(new BatchId(series, batch++), List.of(new Row(3, null)))))
+                .containsOnlyOnce("updated 2 rows with one record");
+    }
+
     private void assertStored(TestDatabase in, String type, Object value, String text) throws Exception {
         for (String constraint : List.of("PRIMARY KEY", "")) {
             create(in, "k uuid " + constraint + ", v " + type);
