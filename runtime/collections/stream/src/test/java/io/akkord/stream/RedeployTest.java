@@ -3,8 +3,11 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Operation1;
+import io.akkord.api.Operation2;
 import io.akkord.api.TaskFailedException;
 import io.akkord.storage.testkit.Warnings;
+import io.akkord.bag.value.Pair;
 import io.akkord.stream.file.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,24 +127,100 @@ class RedeployTest extends StreamFixture {
                 .hasMessageContaining("expects another type");
     }
 
+    private RecordStream<String> running(
+            RecordStream<Click> clicks, String label, Operation2<Long, Long, Long> reduce) {
+        return clicks.keyBy(Click::user).reduce(DAY, Click::cents, reduce).map(pair -> label + pair.second());
+    }
+
     @Test
-    void similarOperatorsThatOnlyTheirOrderTellsApartAreReportedUntilTheyHaveNames() {
+    void reorderedOperatorsKeepTheStateOfTheirFunctions() {
+        feed.add(0, Click.at("a", 1, 10));
+        RecordStream<Click> clicks = clicks(feed);
+        RecordStream<String> sum = running(clicks, "sum ", Long::sum);
+        RecordStream<String> least = running(clicks, "least ", Long::min);
+        sum.union(least).start("s", sink, NIGHTLY).await();
+        feed.add(0, Click.at("a", 2, 100));
+
+        assertThat(Warnings.during(
+                        () -> least.union(sum).start("s", sink, NIGHTLY).await()))
+                .isEmpty();
+        assertThat(sink.records()).hasSize(6).contains("sum 111").doesNotContain("least 11");
+    }
+
+    @Test
+    void operatorsThatDifferInACapturedValueKeepTheirStateWhenTheirSinksAreSwapped() {
+        feed.add(0, Click.at("a", 1, 10));
+        RecordStream<Click> clicks = clicks(feed);
+        List<RecordStream<Long>> sums = Stream.of(1, 5)
+                .map(least -> runningSums(clicks.filter(click -> click.cents() >= least)))
+                .toList();
+        Kept second = Kept.fresh();
+        sums.get(0)
+                .start("s", sink, NIGHTLY.withSink("second", sums.get(1), second))
+                .await();
+        feed.add(0, Click.at("a", 2, 100));
+
+        sums.get(1)
+                .start("s", sink, NIGHTLY.withSink("second", sums.get(0), second))
+                .await();
+        assertThat(List.of(sink.records(), second.records()))
+                .containsExactly(List.of(1L, 11L, 110L), List.of(10L, 111L));
+    }
+
+    @Test
+    void operatorsThatAreReorderedAndChangedAtOnceAreRefused() {
+        RecordStream<Click> clicks = clicks(feed);
+        RecordStream<String> sum = running(clicks, "", Long::sum);
+        RecordStream<String> most = running(clicks, "", Long::max);
+        sum.union(running(clicks, "", Long::min)).start("s", sink, NIGHTLY).await();
+
+        assertThatThrownBy(() -> most.union(sum).start("s", sink, NIGHTLY))
+                .hasMessageContainingAll("is not started", "another order", "withStateName");
+        assertThat(Warnings.during(
+                        () -> sum.union(most).start("s", sink, NIGHTLY).await()))
+                .isEmpty();
+    }
+
+    @Test
+    void operatorsThatOnlyTheirOrderTellsApartAreReportedUntilTheyHaveNames() {
         var users = clicks(feed).keyBy(Click::user);
-        var sums = users.reduce(DAY, Click::cents, Long::sum);
-        var counts = users.reduce(DAY, Click::cents, Long::max);
-        var named = users.withStateName("most")
-                .reduce(DAY, Click::cents, Long::max)
+        var sums = users.reduce(DAY, Click::cents, (a, b) -> a + b);
+        var products = users.reduce(DAY, Click::cents, (a, b) -> a * b);
+        var named = users.withStateName("product")
+                .reduce(DAY, Click::cents, (a, b) -> a * b)
                 .union(users.withStateName("sum").reduce(DAY, Click::cents, Long::sum));
 
         assertThat(Warnings.during(
-                        () -> sums.union(counts).start("s", sink, NIGHTLY).await()))
+                        () -> sums.union(products).start("s", sink, NIGHTLY).await()))
                 .isEmpty();
         assertThat(Warnings.during(
-                        () -> counts.union(sums).start("s", sink, NIGHTLY).await()))
+                        () -> products.union(sums).start("s", sink, NIGHTLY).await()))
                 .containsOnlyOnce("only by their order")
                 .contains("withStateName");
         named.start("s", sink, NIGHTLY).await();
         assertThat(Warnings.during(() -> named.start("s", sink, NIGHTLY).await()))
+                .isEmpty();
+    }
+
+    private String warningsOfKey(Operation1<Click, Pair<String, List<Object>>> key, long millis) {
+        feed.add(0, Click.at("a", millis, 1));
+        return Warnings.during(() -> clicks(feed)
+                .keyBy(key)
+                .reduce(DAY, Click::cents, Long::sum)
+                .start("s", sink, NIGHTLY)
+                .await());
+    }
+
+    @Test
+    void anotherTypeInsideAGenericKeyIsReportedOnce() {
+        assertThat(warningsOfKey(click -> new Pair<>(click.user(), List.of(7)), 1))
+                .isEmpty();
+        assertThat(warningsOfKey(click -> new Pair<>(click.user(), List.of(7L)), 2))
+                .isEmpty();
+
+        assertThat(warningsOfKey(click -> new Pair<>(click.user(), List.of("7")), 3))
+                .containsOnlyOnce("java.lang.String at key.second[0], where earlier keys had java.lang.Long");
+        assertThat(warningsOfKey(click -> new Pair<>(click.user(), List.of("7")), 4))
                 .isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.KeyedOperator;
@@ -32,6 +33,7 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
      * @param settings a hash of the settings of a source
      * @param lateness how long an operator keeps its closed windows, in milliseconds
      * @param horizon windows that end at or before this time may have been deleted under a smaller lateness
+     * @param functions see {@link Stage.Keyed#functions}
      */
     public record Node(
             int id,
@@ -42,7 +44,8 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             int detail,
             int settings,
             @Added Optional<Long> lateness,
-            @Added Optional<Long> horizon) {
+            @Added Optional<Long> horizon,
+            @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<Long> functions) {
 
         long latenessMillis() {
             return lateness.orElse(0L);
@@ -55,7 +58,7 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             Optional<Long> next = latenessMillis() > kept
                     ? Optional.of(Math.max(known.orElse(Long.MIN_VALUE), reached - kept))
                     : known;
-            return new Node(id, shape, name, sources, declared, detail, settings, lateness, next);
+            return new Node(id, shape, name, sources, declared, detail, settings, lateness, next, functions);
         }
 
         public List<Integer> allSources() {

@@ -5,6 +5,7 @@ import io.akkord.stream.plan.Head;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /** A program as a user has built it: for each sink, the trees of operations that lead to it. The main sink comes first. */
 public record Pipeline(List<Target> targets, Settings settings) {
@@ -40,8 +41,14 @@ public record Pipeline(List<Target> targets, Settings settings) {
             List<Stage> feeders = head.inputs().stream()
                     .map(input -> stageOf(input.branch().head()))
                     .toList();
+            // The order of a union does not matter.
+            long functions = FunctionHash.of(head.operator());
             for (int i = 0; i < feeders.size(); i++) {
                 Head.Input input = head.inputs().get(i);
+                Optional<Long> earlier =
+                        feeders.get(i) instanceof Stage.Keyed feeder ? feeder.functions() : Optional.empty();
+                functions += FunctionHash.of(
+                        List.of(earlier, input.branch().steps(), input.side(), input.key(), input.value()));
                 feeders.get(i)
                         .edges()
                         .add(new Edge.ToOperator(
@@ -53,7 +60,8 @@ public record Pipeline(List<Target> targets, Settings settings) {
                                 input.key(),
                                 input.value()));
             }
-            return new Stage.Keyed(head.operator(), head.name(), head.declared(), new ArrayList<>());
+            return new Stage.Keyed(
+                    head.operator(), head.name(), head.declared(), new ArrayList<>(), Optional.of(functions));
         }
     }
 }

@@ -1,9 +1,12 @@
 package io.akkord.stream.internal.job;
 
+import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.state.DeclaredTypes;
 import io.akkord.stream.plan.Head;
 import java.util.List;
+import java.util.Optional;
 
 /** A source or a keyed operator, with the edges that leave it. */
 public sealed interface Stage {
@@ -16,6 +19,15 @@ public sealed interface Stage {
         }
     }
 
-    /** @param name the user's name for its state, or the empty string */
-    record Keyed(KeyedOperator operator, String name, DeclaredTypes declared, List<Edge> edges) implements Stage {}
+    /**
+     * @param name the user's name for its state, or the empty string
+     * @param functions the {@link FunctionHash} of the operator and of all between it and its sources
+     */
+    record Keyed(
+            KeyedOperator operator,
+            String name,
+            DeclaredTypes declared,
+            List<Edge> edges,
+            @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<Long> functions)
+            implements Stage {}
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 /**
  * Finds the stored node of each stage of a new program. Each pass groups what is left by some features, from the most to the least
  * specific ones. It pairs two groups in order if they have the same size, and otherwise leaves them, because that would be a guess.
+ * Operators that were only reordered are found by their functions before that.
  */
 final class StageMatching {
     private final Layout stored;
@@ -52,6 +54,7 @@ final class StageMatching {
                         .map(side -> side.stream().filter(kept::contains).toList())
                         .toList());
         match(operators, node -> !node.name().isEmpty(), node -> List.of(node.name(), node.shape()));
+        forEachGroup(operators, node -> node.name().isEmpty(), place, this::pairByFunctions);
         match(operators, node -> node.name().isEmpty(), node -> List.of(place.apply(node), node.name(), node.detail()));
         match(operators, node -> node.name().isEmpty(), node -> List.of(place.apply(node), node.detail()));
         match(operators, node -> node.name().isEmpty(), place);
@@ -70,6 +73,15 @@ final class StageMatching {
     }
 
     private void match(Set<Integer> stages, Predicate<Layout.Node> candidates, Function<Layout.Node, Object> features) {
+        forEachGroup(stages, candidates, features, this::pairInOrder);
+    }
+
+    /** Passes on each group of stages for which as many stored nodes have the same features. */
+    private void forEachGroup(
+            Set<Integer> stages,
+            Predicate<Layout.Node> candidates,
+            Function<Layout.Node, Object> features,
+            BiConsumer<List<Integer>, SimilarNodes> pair) {
         Map<Object, List<Layout.Node>> former =
                 unused.stream().filter(candidates).collect(Collectors.groupingBy(features));
         stages.stream()
@@ -78,15 +90,32 @@ final class StageMatching {
                 .forEach((feature, group) -> {
                     List<Layout.Node> partners = former.getOrDefault(feature, List.of());
                     if (partners.size() == group.size()) {
-                        IntStream.range(0, group.size())
-                                .forEach(i ->
-                                        ids.put(group.get(i), partners.get(i).id()));
-                        unused.removeAll(partners);
-                        if (partners.size() > 1) {
-                            matchedByOrder.addAll(partners);
-                        }
+                        pair.accept(
+                                group,
+                                new SimilarNodes(
+                                        partners, group.stream().map(this::node).toList()));
                     }
                 });
+    }
+
+    private void pairByFunctions(List<Integer> group, SimilarNodes similar) {
+        if (similar.arePermuted()) {
+            IntStream.range(0, group.size())
+                    .forEach(i -> ids.put(group.get(i), similar.storedLike(i).id()));
+            unused.removeAll(similar.stored());
+        }
+    }
+
+    private void pairInOrder(List<Integer> group, SimilarNodes similar) {
+        if (similar.haveMoved()) {
+            throw new StreamException("the operators " + describe(similar.stored())
+                    + " have their functions in another order, and could swap their state. First start the stream in the"
+                    + " former order with KeyedStream.withStateName on each of them");
+        }
+        IntStream.range(0, group.size())
+                .forEach(i -> ids.put(group.get(i), similar.stored().get(i).id()));
+        unused.removeAll(similar.stored());
+        matchedByOrder.addAll(similar.unconfirmed());
     }
 
     private Layout.Node node(int stage) {
@@ -108,7 +137,8 @@ final class StageMatching {
                     detail,
                     0,
                     AddedValues.unlessZero(keyed.operator().latenessMillis()),
-                    Optional.empty());
+                    Optional.empty(),
+                    keyed.functions());
         }
         Source source = ((Stage.Read) job.stages().get(stage)).head().source();
         return new Layout.Node(
@@ -119,6 +149,7 @@ final class StageMatching {
                 DeclaredTypes.NONE,
                 sinks.hashCode(),
                 source.toString().hashCode(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

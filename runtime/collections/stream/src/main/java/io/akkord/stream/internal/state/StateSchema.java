@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.state;
 
+import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.StateCodec;
 import io.akkord.stream.value.StreamException;
 import java.lang.reflect.Field;
@@ -24,10 +26,15 @@ import org.jspecify.annotations.Nullable;
  * @param classes the fingerprint of each class, which covers the declared types of its fields
  * @param keyRecords a hash of the components of each record in a key, on which the key's bytes depend
  * @param sample is empty, or holds one encoded state and one record. A function whose type of state is erased can be tried on them
+ * @param keyParts the {@link KeyTypes} that were seen, in ascending order
  */
-public record StateSchema(Map<String, Integer> classes, Map<String, Integer> keyRecords, List<byte[]> sample) {
+public record StateSchema(
+        Map<String, Integer> classes,
+        Map<String, Integer> keyRecords,
+        List<byte[]> sample,
+        @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<List<String>> keyParts) {
 
-    public static final StateSchema EMPTY = new StateSchema(Map.of(), Map.of(), List.of());
+    public static final StateSchema EMPTY = new StateSchema(Map.of(), Map.of(), List.of(), Optional.empty());
 
     private static final ClassValue<Integer> FINGERPRINTS = new ClassValue<>() {
         @Override
@@ -44,7 +51,7 @@ public record StateSchema(Map<String, Integer> classes, Map<String, Integer> key
         Stream.concat(keyClasses.stream(), valueClasses.stream())
                 .forEach(type -> classes.put(type.getName(), FINGERPRINTS.get(type)));
         keyClasses.stream().filter(Class::isRecord).forEach(type -> keyRecords.put(type.getName(), components(type)));
-        return new StateSchema(classes, keyRecords, List.of());
+        return new StateSchema(classes, keyRecords, List.of(), Optional.empty());
     }
 
     private static int components(Class<?> type) {
@@ -67,11 +74,20 @@ public record StateSchema(Map<String, Integer> classes, Map<String, Integer> key
     }
 
     public boolean isEmpty() {
-        return classes.isEmpty() && keyRecords.isEmpty() && sample.isEmpty();
+        return classes.isEmpty() && keyRecords.isEmpty() && sample.isEmpty() && keyParts.isEmpty();
     }
 
     public StateSchema withSample(List<byte[]> other) {
-        return new StateSchema(classes, keyRecords, other);
+        return new StateSchema(classes, keyRecords, other, keyParts);
+    }
+
+    public Set<String> keyTypes() {
+        return new TreeSet<>(keyParts.orElse(List.of()));
+    }
+
+    public StateSchema withKeyTypes(Set<String> types) {
+        return new StateSchema(
+                classes, keyRecords, sample, types.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(types)));
     }
 
     /** Adds what only the other one has. */
@@ -79,23 +95,28 @@ public record StateSchema(Map<String, Integer> classes, Map<String, Integer> key
         StateSchema both = new StateSchema(
                 new TreeMap<>(other.classes),
                 new TreeMap<>(other.keyRecords),
-                sample.isEmpty() ? other.sample : sample);
+                sample.isEmpty() ? other.sample : sample,
+                Optional.empty());
         both.classes.putAll(classes);
         both.keyRecords.putAll(keyRecords);
-        return both;
+        Set<String> types = keyTypes();
+        types.addAll(other.keyTypes());
+        return both.withKeyTypes(types);
     }
 
-    /** Leaves out the classes that the other one names. */
+    /** Leaves out the classes and the types of keys that the other one names. */
     public StateSchema minus(StateSchema other) {
         StateSchema rest = EMPTY.plus(this);
         rest.classes.keySet().removeAll(other.classes.keySet());
         rest.keyRecords.keySet().removeAll(other.keyRecords.keySet());
-        return rest;
+        Set<String> types = keyTypes();
+        types.removeAll(other.keyTypes());
+        return rest.withKeyTypes(types);
     }
 
     /** The same classes as the running code defines them, without those that it lacks and without the sample. */
     public StateSchema current() {
-        return of(find(keyRecords), find(classes));
+        return of(find(keyRecords), find(classes)).withKeyTypes(keyTypes());
     }
 
     private static Set<Class<?>> find(Map<String, Integer> named) {

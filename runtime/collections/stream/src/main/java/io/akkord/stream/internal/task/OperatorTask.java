@@ -9,6 +9,7 @@ import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.operator.Values;
 import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.internal.source.Intake;
+import io.akkord.stream.internal.state.KeyTypes;
 import io.akkord.stream.internal.state.Partition;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateSchema;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -124,6 +126,11 @@ public record OperatorTask(
         }
         StateSchema schema = known.plus(before.discovered(id));
         schema.requireSameKeys();
+        // A changed type shows in every key, so one is enough.
+        Set<String> keyTypes =
+                events.isEmpty() ? Set.of() : KeyTypes.of(events.get(0).key());
+        KeyTypes.warnOfChange(
+                "The operator \"" + operator.shape() + "\" of stream " + folder.stream(), schema.keyTypes(), keyTypes);
         Results out = new Results(tables, plan.millis());
         try {
             return out.router.result(Replicas.ofWorker().use(place, partition.version(), replica -> {
@@ -138,6 +145,7 @@ public record OperatorTask(
                     }
                     handler.flush();
                     StateSchema discovered = state.schema()
+                            .withKeyTypes(keyTypes)
                             .minus(schema)
                             .withSample(schema.sample().isEmpty() ? handler.sample() : List.of());
                     return new Outcome(id, state.commit(), own.or(() -> limit), discovered, cut);

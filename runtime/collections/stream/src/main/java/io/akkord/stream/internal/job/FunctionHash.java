@@ -1,0 +1,79 @@
+package io.akkord.stream.internal.job;
+
+import io.akkord.api.Operation;
+import io.akkord.api.Portable;
+import io.akkord.api.StableHash;
+import io.akkord.bag.exchange.Keys;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hashes the functions and settings in a part of a program, alike in every JVM and build. A method reference counts by its name, a
+ * record by its class and components, and both with the values that they have captured. A lambda counts only by these values, because a
+ * recompilation may give its generated name to another lambda. Streams store these hashes, so they must never change.
+ */
+final class FunctionHash {
+
+    private FunctionHash() {}
+
+    static long of(@Nullable Object part) {
+        try {
+            return hash(part);
+        } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException unknown) {
+            // Such a value does not help to tell operators apart.
+            return 0;
+        }
+    }
+
+    private static long hash(@Nullable Object part) throws ReflectiveOperationException {
+        if (part instanceof Portable<?> function) {
+            return Arrays.hashCode(function.name(
+                    own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
+        } else if (part instanceof Optional<?> optional) {
+            return of(optional.orElse(null));
+        } else if (part instanceof List<?> parts) {
+            return parts.stream().mapToLong(FunctionHash::of).reduce(1, (hash, next) -> StableHash.mix(hash + next));
+        } else if (part instanceof Record record) {
+            return of(components(record));
+        }
+        return part instanceof Operation && part.getClass().isSynthetic() ? ofLambda(part) : Keys.hash(part);
+    }
+
+    private static List<@Nullable Object> components(Record record) throws ReflectiveOperationException {
+        List<@Nullable Object> parts = new ArrayList<>();
+        parts.add(record.getClass().getSimpleName());
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            Object value = accessor.invoke(record);
+            // A component that a later release adds is empty in the programs of this one.
+            if (!Optional.empty().equals(value)) {
+                parts.add(value);
+            }
+        }
+        return parts;
+    }
+
+    private static long ofLambda(Object function) throws ReflectiveOperationException {
+        Method describe = function.getClass().getDeclaredMethod("writeReplace");
+        describe.setAccessible(true);
+        if (!(describe.invoke(function) instanceof SerializedLambda lambda)) {
+            return 0;
+        }
+        String method = lambda.getImplMethodName();
+        return of(List.of(
+                method.contains("$") ? "" : lambda.getImplClass() + "." + method,
+                IntStream.range(0, lambda.getCapturedArgCount())
+                        .mapToObj(index -> of(lambda.getCapturedArg(index)))
+                        .toList()));
+    }
+}
