@@ -5,6 +5,7 @@ import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.sink.RecordEncoding;
+import io.akkord.stream.internal.time.Watermark;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.time.Instant;
@@ -136,6 +137,15 @@ final class OutgoingBatch<T> {
                 ? own
                 : Optional.of(context.eventTimes().get(index))
                         .filter(time -> time.toEpochMilli() >= earliest && time.toEpochMilli() <= latest);
+    }
+
+    /** Finds an encoded record that gets the time of writing because Kafka cannot store its event time. */
+    Optional<Instant> eventTimeBefore1970() {
+        return IntStream.range(first, isStored() ? size() : first)
+                .filter(index -> get(index).timestamp().isEmpty())
+                .mapToObj(context.eventTimes()::get)
+                .filter(time -> time.toEpochMilli() < 0 && time.toEpochMilli() > Watermark.NO_TIME)
+                .findFirst();
     }
 
     /** Event times before this one give way to the time of writing. */

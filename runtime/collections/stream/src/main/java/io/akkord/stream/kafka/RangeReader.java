@@ -130,10 +130,7 @@ final class RangeReader {
 
     /** Returns the end of the range, or the lower offset at which the partition was truncated, even if it has grown since. */
     long intactEnd(TopicAdmin admin, TopicAdmin.Offsets ends) throws IOException {
-        long end = Math.min(range.to(), ends.of(partition));
-        return end == 0 || memo.epoch() < 0 || ends.epoch(partition) <= memo.epoch()
-                ? end
-                : Fetcher.use(admin, memo.topicId(), 1, fetcher -> fetcher.validate(partition, end, memo.epoch()));
+        return admin.intactEnd(new TopicAdmin.Mark(memo.topicId(), partition, range.to(), memo.epoch()), ends);
     }
 
     static String recreated(String topic) {

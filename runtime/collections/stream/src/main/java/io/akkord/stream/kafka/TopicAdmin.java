@@ -102,6 +102,13 @@ record TopicAdmin(Brokers brokers, String topic, Admin admin) {
 
     /** The answers for several partitions. */
     record Offsets(String topic, Map<TopicPartition, ListOffsetsResultInfo> answers) {
+        List<Integer> partitions() {
+            return answers.keySet().stream()
+                    .map(TopicPartition::partition)
+                    .sorted()
+                    .toList();
+        }
+
         long of(int partition) {
             return answer(partition).offset();
         }
@@ -122,6 +129,17 @@ record TopicAdmin(Brokers brokers, String topic, Admin admin) {
     /** The high watermarks, which include open transactions. */
     Offsets ends(List<Integer> partitions) throws IOException {
         return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** @param epoch a leader epoch in which the partition had reached the offset, or -1 */
+    record Mark(String topicId, int partition, long offset, int epoch) {}
+
+    /** Returns the offset of a mark, or the lower one at which its partition was truncated, even if it has grown since. */
+    long intactEnd(Mark mark, Offsets ends) throws IOException {
+        long end = Math.min(mark.offset, ends.of(mark.partition));
+        return end <= 0 || mark.epoch < 0 || ends.epoch(mark.partition) <= mark.epoch
+                ? end
+                : Fetcher.use(this, mark.topicId, 1, fetcher -> fetcher.validate(mark.partition, end, mark.epoch));
     }
 
     /** The offsets before which no transaction is open. */

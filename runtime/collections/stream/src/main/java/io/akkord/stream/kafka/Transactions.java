@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -50,7 +51,8 @@ final class Transactions implements AutoCloseable {
     private String lastGivenMemo = "";
     private Counter counter = Counter.before(0);
     private long nextLimitsMillis;
-    private boolean hasWarned;
+    private boolean hasWarnedOfExpiry;
+    private boolean hasWarnedOf1970;
 
     Transactions(Brokers brokers, String topic, String id) throws IOException {
         this.brokers = brokers;
@@ -66,6 +68,7 @@ final class Transactions implements AutoCloseable {
         return context.batch().number() >= counter.batches()
                 && !context.memo().equals(lastGivenMemo)
                 && SinkMemo.parse(context.memo())
+                        .map(SinkMemo::withoutEpochs)
                         .filter(last -> !last.equals(SinkMemo.of(topicId, last.time(), producer.ends())))
                         .isPresent();
     }
@@ -88,7 +91,26 @@ final class Transactions implements AutoCloseable {
                     ? brokers.trouble(place.topic(), e, "; the brokers " + throttling())
                     : brokers.trouble(place.topic(), e);
         }
-        return SinkMemo.of(topicId, batch.context().time(), producer.ends());
+        SinkMemo reached = SinkMemo.of(topicId, batch.context().time(), producer.ends());
+        return batch.isStored()
+                ? TopicAdmin.use(brokers, place.topic(), admin -> confirmed(admin, batch, reached))
+                : reached;
+    }
+
+    /** A producer keeps writing after a truncation without an error, so each batch asks for the ends and their leader epochs. */
+    private SinkMemo confirmed(TopicAdmin admin, OutgoingBatch<?> batch, SinkMemo reached) throws IOException {
+        TopicAdmin.Offsets present = admin.ends(reached.partitions());
+        requirePreviousKept(admin, batch, present);
+        reached.requireKept(admin, topicId, present);
+        return reached.inEpochsOf(present);
+    }
+
+    private void requirePreviousKept(TopicAdmin admin, OutgoingBatch<?> batch, TopicAdmin.Offsets present)
+            throws IOException {
+        Optional<SinkMemo> previous = SinkMemo.parse(batch.context().memo());
+        if (previous.isPresent() && batch.context().previous().isPresent()) {
+            previous.get().requireKept(admin, topicId, present);
+        }
     }
 
     private void writeRest(OutgoingBatch<?> batch, ConsumerGroupMetadata owner)
@@ -102,6 +124,9 @@ final class Transactions implements AutoCloseable {
             encodeWithPresentLimits(batch, position);
         }
         avoidExpiry(batch);
+        if (!hasWarnedOf1970) {
+            batch.eventTimeBefore1970().ifPresent(this::warnOf1970);
+        }
         while (counter.batches() <= number) {
             try {
                 counter = producer.commit(batch, position, owner);
@@ -132,8 +157,8 @@ final class Transactions implements AutoCloseable {
         }
         long kept = limits.earliestKept(now);
         batch.avoidEventTimesBefore(kept);
-        if (oldest.toEpochMilli() < kept && !hasWarned) {
-            hasWarned = true;
+        if (oldest.toEpochMilli() < kept && !hasWarnedOfExpiry) {
+            hasWarnedOfExpiry = true;
             StreamLog.warn(
                     "The retention of the topic " + place.topic() + " would soon delete a record with the timestamp "
                             + oldest
@@ -141,6 +166,13 @@ final class Transactions implements AutoCloseable {
                             + " its timestamp. To keep old timestamps, raise the topic's retention.ms, and let the sink read"
                             + " the topic's configuration.");
         }
+    }
+
+    private void warnOf1970(Instant time) {
+        hasWarnedOf1970 = true;
+        StreamLog.warn("Kafka has no timestamps before 1970, so a record with the event time " + time
+                + " gets the time of writing in the topic " + place.topic()
+                + ". If consumers need such event times, put them into the value or a header.");
     }
 
     private void encodeWithPresentLimits(OutgoingBatch<?> batch, int position) throws IOException {
@@ -196,9 +228,7 @@ final class Transactions implements AutoCloseable {
                 counter = Counter.of(committed);
                 LostBatchesException.check(batch.context().previous(), counter.lastComplete());
             }
-            if (batch.context().previous().isPresent()) {
-                SinkMemo.parse(batch.context().memo()).ifPresent(memo -> memo.requireKept(topicId, producer.ends()));
-            }
+            requirePreviousKept(admin, batch, offsets);
             return consumer.groupMetadata();
         }
     }

@@ -240,6 +240,22 @@ class TopicRejectionsTest {
     }
 
     @Test
+    void anEventTimeBefore1970IsReportedOnce() throws Exception {
+        Event event = Event.of("key", "value");
+        try (TopicWriter writer = new TopicWriter(directory, kafka.create("history", 1), "")) {
+            Instant landing = Instant.parse("1969-07-20T20:17:00Z");
+            assertThat(Warnings.during(() ->
+                            writer.call(0, List.of(event, event.at(landing).stamped(NOW)))))
+                    .isEmpty();
+            assertThat(Warnings.during(() -> {
+                        writer.call(1, List.of(event.at(landing)));
+                        writer.call(2, List.of(event.at(landing)));
+                    }))
+                    .containsOnlyOnce(landing.toString());
+        }
+    }
+
+    @Test
     void aPartitionThatEndsBeforeTheLastWrittenRecordIsALoss() throws Exception {
         Topic topic = kafka.create("shortened", 1);
         String memo;
@@ -250,7 +266,7 @@ class TopicRejectionsTest {
 
         try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
             writer.previous = OptionalLong.of(0);
-            writer.memo = memo.replaceFirst(" 4$", " 9");
+            writer.memo = memo.replaceFirst(" 4(@0)?$", " 9$1");
             assertThatThrownBy(() -> writer.call(1, numbers(1)))
                     .hasMessageContaining("partition 0 had reached the offset 8");
             writer.memo = memo;
