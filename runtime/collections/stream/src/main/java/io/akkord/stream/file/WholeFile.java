@@ -8,7 +8,9 @@ import io.akkord.storage.store.Entry;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.connect.SourceRecord;
+import io.akkord.stream.internal.files.FileContent;
 import io.akkord.stream.value.StreamException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -62,8 +64,12 @@ final class WholeFile {
             bytes = storage.read(file, 0, (int) file.size());
         } catch (Entry.Changed | NoSuchFileException gone) {
             requireFolder();
-            each.lost(file.url() + " was changed or removed after a batch had been planned with it; resume the stream"
-                    + " to read the file as it is now, and if it was still being written, use a longer settle time");
+            each.lost(change());
+            return;
+        }
+        String planned = version.content().checksum();
+        if (!planned.isEmpty() && !planned.equals(FileContent.checksumOf(new ByteArrayInputStream(bytes)))) {
+            each.lost(change());
             return;
         }
         Optional<Instant> modified = FolderListing.isBucket(folder) ? Optional.empty() : storage.lastModified(file);
@@ -71,11 +77,14 @@ final class WholeFile {
                 new SourceRecord(file.url(), range.to() - 1, file.url().getBytes(UTF_8), bytes, List.of(), modified));
     }
 
+    private String change() {
+        return file.url() + " was changed or removed after a batch had been planned with it; resume the stream"
+                + " to read the file as it is now, and if it was still being written, use a longer settle time";
+    }
+
     void requireKept() throws IOException {
-        if (!hasOffset(range.from())
-                || LogFile.find(folder, range.split())
-                        .filter(version::describes)
-                        .isEmpty()) {
+        Optional<LogFile> present = hasOffset(range.from()) ? LogFile.find(folder, range.split()) : Optional.empty();
+        if (present.isEmpty() || version.foundIn(present.get()).isEmpty()) {
             throw new StreamException(file.url()
                     + " was changed or removed, and the rewind needs it as it was; put it back, or give a later time");
         }

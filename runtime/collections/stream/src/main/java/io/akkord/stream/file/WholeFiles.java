@@ -23,7 +23,7 @@ import java.util.Optional;
  *     .map(file -> file.bytes().length);
  * }</pre>
  *
- * <p>Each file is a split, and its offsets count the versions of the file. A file is delivered again when its size or
+ * <p>Each file is a split, and its offsets count the versions of the file. A file is delivered again when its content or
  * modification time changes, and under its new name when it is renamed. Delivered files may be removed. A file that is
  * larger than an eighth of the worker's heap, or than 1 GiB, fails the stream.
  *

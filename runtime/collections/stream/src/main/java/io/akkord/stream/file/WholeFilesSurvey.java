@@ -15,10 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look at the folder of {@link WholeFiles}, which opens files only to recognize copies. For one thread.
+ * One look at the folder of {@link WholeFiles}, which reads a file only for its checksum. For one thread.
  *
  * <p>A version of a file is unsettled until it has been seen unchanged for long enough, then waits for room in a batch,
  * and is then delivered. Only a settled version can be lost. If it vanishes, the stream itself reports that.
@@ -46,7 +47,9 @@ final class WholeFilesSurvey {
     private final long now;
     private final boolean waits;
     private final List<String> outputFolders;
-    private final DeliveredFiles delivered = new DeliveredFiles();
+
+    /** The names of delivered files by their {@link FileVersion#identity}. */
+    private final Map<String, String> delivered = new HashMap<>();
 
     WholeFilesSurvey(WholeFiles source, Source.Survey survey) {
         this.source = source;
@@ -66,8 +69,8 @@ final class WholeFilesSurvey {
             Candidate candidate = candidate(file, last);
             if (candidate.version().isSettled()
                     && candidate.last().to() == candidate.last().end()) {
-                ranges.add(next(candidate.last(), 0, 0, candidate.last().memo()));
-                delivered.addPresent(file);
+                ranges.add(next(candidate.last(), 0, 0, candidate.version().text()));
+                delivered.put(candidate.version().identity(), file.name());
             } else {
                 candidates.add(candidate);
             }
@@ -77,7 +80,7 @@ final class WholeFilesSurvey {
         requireNoOutput(candidates);
         unlisted.values().stream()
                 .filter(last -> last.to() == last.end() && FileVersion.of(last).isSettled())
-                .forEach(delivered::addRemoved);
+                .forEach(last -> delivered.put(FileVersion.of(last).identity(), last.split()));
         ranges.addAll(cut(candidates));
         unlisted.values().stream()
                 .filter(last -> last.to() < last.end() && !FileVersion.of(last).isSettled())
@@ -102,11 +105,12 @@ final class WholeFilesSurvey {
     }
 
     /** A new version takes the offset of one that has not been delivered. */
-    private Candidate candidate(LogFile file, @Nullable Range last) {
+    private Candidate candidate(LogFile file, @Nullable Range last) throws IOException {
         if (last != null) {
             FileVersion known = FileVersion.of(last);
-            if (known.describes(file)) {
-                return new Candidate(file, last, known);
+            Optional<FileVersion> same = known.foundIn(file);
+            if (same.isPresent()) {
+                return new Candidate(file, last, same.get());
             }
             if (known.isSettled() && last.to() < last.end()) {
                 reportReplaced(file, known);
@@ -127,7 +131,7 @@ final class WholeFilesSurvey {
     }
 
     /** Older files get the bytes of the batch first. */
-    private List<Range> cut(List<Candidate> candidates) {
+    private List<Range> cut(List<Candidate> candidates) throws IOException {
         long lagsUpTo = SourceSurvey.isFirst(survey)
                 ? Long.MAX_VALUE
                 : candidates.stream()
@@ -145,11 +149,12 @@ final class WholeFilesSurvey {
                 bytes += Math.max(LEAST_FILE_BYTES, each.version().size());
                 long waiting = Math.max(1, lag);
                 long taken = isOldest || bytes <= folder.batchBytes() ? waiting : 0;
-                String memo = FileVersion.of(each.file(), FileVersion.SETTLED).text();
-                ranges.add(next(each.last(), taken, waiting, memo));
+                FileVersion version = each.version().settled();
                 if (taken > 0) {
-                    warnIfRepeated(each);
+                    version = version.read(each.file().url());
+                    warnIfRepeated(each, version);
                 }
+                ranges.add(next(each.last(), taken, waiting, version.text()));
             } else {
                 boolean lags = lag > 0 || each.version().seenMillis() <= lagsUpTo;
                 ranges.add(next(each.last(), 0, lags ? 1 : 0, each.version().text()));
@@ -158,15 +163,16 @@ final class WholeFilesSurvey {
         return ranges;
     }
 
-    private void warnIfRepeated(Candidate next) {
+    private void warnIfRepeated(Candidate next, FileVersion version) {
         String url = next.file().url();
+        String original = delivered.putIfAbsent(version.identity(), next.file().name());
         if (next.last().to() > 0) {
             StreamLog.warn(
                     url
-                            + " was delivered before, and is delivered again because its size or time has changed. If it was"
+                            + " was delivered before, and is delivered again because its content or time has changed. If it was"
                             + " still being copied, the first record was incomplete; let writers rename finished files, or raise withSettleTime.");
-        } else {
-            delivered.originalOf(next.file()).ifPresent(original -> StreamLog.warnOfSecondReading(url, original));
+        } else if (original != null && version.size() > 0) {
+            StreamLog.warnOfSecondReading(url, original);
         }
     }
 

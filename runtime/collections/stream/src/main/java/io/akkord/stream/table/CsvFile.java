@@ -5,6 +5,8 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.Memos;
+import io.akkord.stream.internal.files.FileContent;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.engine.Partition;
@@ -27,13 +29,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One split of {@link CsvFiles}. Its memo has the version of the file and, once the file has rested, the number of rows in each of its
- * partitions, so that a batch parses only those that it needs.
+ * partitions, so that a batch parses only those that it needs. From cluster version 4, its {@link FileContent} follows these numbers.
  */
 record CsvFile(StoredFile file, CsvOptions options) {
 
@@ -46,6 +49,8 @@ record CsvFile(StoredFile file, CsvOptions options) {
     /** Stands in place of the counts once the change of a file was accepted as a loss. */
     private static final String SKIPPED = "skipped";
 
+    private static final String CONTENT = " #";
+
     /** A resting file has a lag of one row, so that the stream waits for it. */
     static boolean isResting(Range range) {
         return range.memo().contains("\n" + DUE);
@@ -55,11 +60,12 @@ record CsvFile(StoredFile file, CsvOptions options) {
     Range look(Source.Survey survey) throws IOException {
         Range last = survey.last().getOrDefault(file.url(), new Range(file.url(), 0, 0, 0, ""));
         long now = survey.now().toEpochMilli();
-        if (last.memo().startsWith(version())) {
+        Optional<Range> same = last.memo().startsWith(version()) ? withSameContent(last) : Optional.empty();
+        if (same.isPresent()) {
             String state = last.memo().substring(version().length());
             boolean isDue =
                     isResting(last) && (survey.isFinal() || now >= Long.parseLong(state.substring(DUE.length())));
-            return isDue || state.isEmpty() ? counted(survey.isFinal()) : last;
+            return isDue || state.isEmpty() ? counted(survey.isFinal()) : same.get();
         }
         if (last.to() > 0) {
             survey.lost(change());
@@ -73,14 +79,34 @@ record CsvFile(StoredFile file, CsvOptions options) {
                 : new Range(file.url(), 0, 0, 1, version() + DUE + (now + REST_MILLIS));
     }
 
+    /** Returns the range with the present mark of the file, unless it has other bytes although its size and time are the same. */
+    private Optional<Range> withSameContent(Range last) throws IOException {
+        FileContent known = contentOf(last).orElse(null);
+        if (known == null || !known.isOutdatedBy(FileContent.unread(file.url()))) {
+            return Optional.of(last);
+        }
+        FileContent present = FileContent.read(file);
+        String memo = last.memo().replace(CONTENT + known, CONTENT + present);
+        return Optional.of(new Range(last.split(), last.from(), last.to(), last.end(), memo))
+                .filter(any -> present.checksum().equals(known.checksum()));
+    }
+
+    static Optional<FileContent> contentOf(Range range) {
+        int start = range.memo().indexOf(CONTENT, versionOf(range).length());
+        return start < 0
+                ? Optional.empty()
+                : Optional.of(FileContent.parse(range.memo().substring(start + CONTENT.length())));
+    }
+
     private Range counted(boolean isFinal) throws IOException {
+        String content = Memos.mayHaveChecksums() ? CONTENT + FileContent.read(file) : "";
         List<Long> counts = count(isFinal);
         return new Range(
                 file.url(),
                 0,
                 0,
                 counts.stream().mapToLong(Long::longValue).sum(),
-                version() + counts.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+                version() + counts.stream().map(String::valueOf).collect(Collectors.joining(" ")) + content);
     }
 
     /** Reads all cells, so that a bad file is refused before any of its rows is taken, and can be corrected. */
@@ -129,7 +155,9 @@ record CsvFile(StoredFile file, CsvOptions options) {
     }
 
     void read(Range range, Source.Receiver each) throws Exception {
-        if (!range.memo().startsWith(version()) || range.memo().endsWith(SKIPPED)) {
+        if (!range.memo().startsWith(version())
+                || range.memo().endsWith(SKIPPED)
+                || withSameContent(range).isEmpty()) {
             each.lost(change());
             return;
         }
@@ -192,7 +220,7 @@ record CsvFile(StoredFile file, CsvOptions options) {
         return range.memo().substring(0, range.memo().indexOf('\n') + 1);
     }
 
-    String version() {
+    private String version() {
         return file.size() + " " + file.version() + "\n";
     }
 

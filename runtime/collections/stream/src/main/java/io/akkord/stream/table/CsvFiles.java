@@ -6,6 +6,7 @@ import io.akkord.storage.store.Location;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.files.FileContent;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.CsvOptions;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,16 +77,15 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
         Map<String, Range> ranges = new LinkedHashMap<>();
         long left = BATCH_ROWS;
         List<StoredFile> files = files();
-        Map<String, String> read = versionsOfOriginals(survey, files);
+        Map<String, String> read = originals(survey, files);
         for (StoredFile file : files) {
             Range range = new CsvFile(file, options).look(survey);
             long rows = CsvFile.isResting(range) ? 0 : Math.min(left, range.end() - range.to());
             ranges.put(
                     range.split(), new Range(range.split(), range.to(), range.to() + rows, range.end(), range.memo()));
             left -= rows;
-            String original = read.get(new CsvFile(file, options).version());
-            if (rows > 0 && range.to() == 0 && original != null) {
-                StreamLog.warnOfSecondReading(describe(range), original);
+            if (rows > 0 && range.to() == 0) {
+                warnIfCopied(range, read);
             }
         }
         // A file that is renamed before it has rested was not yet a delivery, and is no loss.
@@ -95,12 +96,27 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
         return List.copyOf(ranges.values());
     }
 
-    /** Names the files that were read, by version. Local files of one size and time may differ, so they count only once they are gone. */
-    private Map<String, String> versionsOfOriginals(Survey survey, List<StoredFile> files) {
+    /**
+     * Names the files that were read, by checksum or else by version. Local files of one size and time may differ, so their versions
+     * count only once they are gone.
+     */
+    private Map<String, String> originals(Survey survey, List<StoredFile> files) {
         Set<String> present = files.stream().map(StoredFile::url).collect(Collectors.toSet());
-        return survey.last().values().stream()
-                .filter(last -> last.to() > 0 && (Storage.isUrl(pattern) || !present.contains(last.split())))
-                .collect(Collectors.toMap(CsvFile::versionOf, this::describe, (first, second) -> first));
+        Map<String, String> originals = new HashMap<>();
+        for (Range last : survey.last().values()) {
+            Optional<String> checksum = CsvFile.contentOf(last).map(FileContent::checksum);
+            if (last.to() > 0 && (checksum.isPresent() || Storage.isUrl(pattern) || !present.contains(last.split()))) {
+                originals.putIfAbsent(checksum.orElse(CsvFile.versionOf(last)), describe(last));
+            }
+        }
+        return originals;
+    }
+
+    private void warnIfCopied(Range first, Map<String, String> originals) {
+        CsvFile.contentOf(first)
+                .map(content -> originals.putIfAbsent(content.checksum(), describe(first)))
+                .or(() -> Optional.ofNullable(originals.get(CsvFile.versionOf(first))))
+                .ifPresent(original -> StreamLog.warnOfSecondReading(describe(first), original));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.akkord.stream.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +32,17 @@ public final class SourceReader implements Source.Survey {
 
     public SourceReader(Source source) {
         this.source = source;
+    }
+
+    /** Writes a file again and keeps its modification time, as {@code cp -p} can. */
+    public static void overwriteKeepingTime(Path file, String text) throws IOException {
+        assumeTrue(file.getFileSystem().supportedFileAttributeViews().contains("unix"));
+        FileTime modified = Files.getLastModifiedTime(file);
+        Object changed = Files.getAttribute(file, "unix:ctime");
+        // The clock of a file system advances in steps of some milliseconds.
+        while (changed.equals(Files.getAttribute(file, "unix:ctime"))) {
+            Files.setLastModifiedTime(Files.writeString(file, text), modified);
+        }
     }
 
     public List<Range> plan() throws IOException {

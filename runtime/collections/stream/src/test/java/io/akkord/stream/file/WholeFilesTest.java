@@ -174,4 +174,38 @@ class WholeFilesTest {
         Files.copy(renamed, directory.resolve("c"));
         assertThat(Warnings.during(this::settled)).containsOnlyOnce("/c seems to be a renamed or copied");
     }
+
+    @Test
+    void aCopyIsReportedEvenIfItsOriginalIsGone() throws Exception {
+        Path file = write("a", "one");
+        settled();
+        Files.delete(file);
+        Files.setLastModifiedTime(write("b", "one"), FileTime.fromMillis(0));
+
+        assertThat(Warnings.during(this::settled)).containsOnlyOnce("/b seems to be a renamed or copied a");
+    }
+
+    @Test
+    void aFileThatKeepsItsSizeAndTimeComesAgainOnlyIfItsContentHasChanged() throws Exception {
+        Path file = write("a", "one");
+        assertThat(settled()).containsExactly("one");
+        SourceReader.overwriteKeepingTime(file, "one");
+        assertThat(settled()).isEmpty();
+
+        SourceReader.overwriteKeepingTime(file, "two");
+
+        assertThat(Warnings.during(() -> assertThat(settled()).containsExactly("two")))
+                .containsOnlyOnce("was delivered before");
+    }
+
+    @Test
+    void aPlannedFileThatIsReplacedWithTheSameSizeAndTimeIsALoss() throws Exception {
+        Path file = write("a", "one");
+        reader = new SourceReader(source.withSettleTime(Duration.ZERO));
+        List<Range> planned = reader.plan();
+
+        SourceReader.overwriteKeepingTime(file, "two");
+
+        assertThatThrownBy(() -> reader.read(planned)).hasMessageContaining("a was changed or removed");
+    }
 }

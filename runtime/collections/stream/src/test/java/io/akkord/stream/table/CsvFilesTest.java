@@ -121,4 +121,39 @@ class CsvFilesTest {
                 }))
                 .containsOnlyOnce("b.csv seems to be a renamed or copied");
     }
+
+    @Test
+    void aCopyIsReportedButAnotherFileOfTheSameSizeIsNot() throws Exception {
+        SourceReader reader = new SourceReader(CsvFiles.in(folder.toString()));
+        Path file = Files.writeString(folder.resolve("a.csv"), "n\n1\n");
+        reader.after(0);
+        reader.after(1);
+        Files.copy(file, folder.resolve("b.csv"));
+        Files.setLastModifiedTime(
+                Files.writeString(folder.resolve("c.csv"), "n\n2\n"), Files.getLastModifiedTime(file));
+
+        assertThat(Warnings.during(() -> {
+                    reader.after(1);
+                    assertThat(reader.after(1)).hasSize(2);
+                }))
+                .containsOnlyOnce("seems to be a renamed or copied")
+                .contains("b.csv seems");
+    }
+
+    @Test
+    void aFileThatKeepsItsSizeAndTimeIsALossOnlyIfItsContentHasChanged() throws Exception {
+        SourceReader reader = new SourceReader(CsvFiles.in(folder.toString()));
+        Path file = Files.writeString(folder.resolve("a.csv"), "n\n1\n");
+        reader.after(0);
+        reader.after(1);
+        SourceReader.overwriteKeepingTime(file, "n\n1\n");
+        assertThat(reader.after(1)).isEmpty();
+        assertThat(reader.losses).isEmpty();
+
+        SourceReader.overwriteKeepingTime(file, "n\n2\n");
+
+        assertThat(reader.after(1)).isEmpty();
+        assertThat(reader.after(1)).isEmpty();
+        assertThat(reader.losses).singleElement().asString().contains("a.csv has changed");
+    }
 }
