@@ -1,5 +1,6 @@
 package io.akkord.stream.inbox;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.api.scratch.FileClaim;
@@ -8,10 +9,13 @@ import io.akkord.formats.json.JsonText;
 import io.akkord.storage.store.AccessPoints;
 import io.akkord.storage.store.Location;
 import io.akkord.stream.internal.Frame;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +24,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +46,9 @@ public final class Inbox implements Closeable {
     static final String LOCK = "inbox.lock";
 
     private static final long SEGMENT_BYTES = 64 << 20;
+
+    /** A task records at most twice as many values between two calls, including its clock readings. */
+    private static final int MOST_RECORDED = 50_000;
 
     private final Path folder;
     private final Duration keep;
@@ -121,26 +130,69 @@ public final class Inbox implements Closeable {
     /**
      * Appends records atomically, and blocks until they are on disk. Byte arrays are stored unchanged, strings as
      * UTF-8, and all other objects as JSON.
+     *
+     * <p>In a workflow, the append is recorded with the next call of the session, and a replay then does not repeat it.
      */
     public void append(List<?> records) throws IOException {
-        write(records, true);
+        if (records.isEmpty()) {
+            store(new byte[0], true);
+        } else {
+            storeUnlessReplayed(frameOf(records), true);
+        }
     }
 
     /**
      * Appends an iterator's records one at a time, and blocks until the last record is on disk. Records are encoded as
-     * in {@link #append}, but the call is not atomic.
+     * in {@link #append}, but the call is not atomic. A workflow records the first 50,000 of them, and its replay appends
+     * the others again with a warning.
      */
     public void appendAll(Iterator<?> records) throws IOException {
-        while (records.hasNext()) {
-            write(List.of(records.next()), false);
+        boolean isReplay = false;
+        for (int count = 0; count < MOST_RECORDED && records.hasNext(); count++) {
+            isReplay = !storeUnlessReplayed(frameOf(List.of(records.next())), false);
         }
-        write(List.of(), true);
+        if (isReplay && records.hasNext()) {
+            StreamLog.warn(
+                    "A replay appends all but the first " + MOST_RECORDED + " records of an iterator to the inbox "
+                            + folder + " again. Append them as lists, or in an effect.");
+        }
+        while (records.hasNext()) {
+            store(frameOf(List.of(records.next())), false);
+        }
+        store(new byte[0], true);
     }
 
-    private void write(List<?> records, boolean forces) throws IOException {
-        byte[] frame = records.isEmpty()
-                ? new byte[0]
-                : Frame.of(records.stream().map(Inbox::bytes).toList());
+    private static byte[] frameOf(List<?> records) {
+        return Frame.of(records.stream().map(Inbox::bytes).toList());
+    }
+
+    /** Returns false if an earlier attempt of the current task has appended the same records at this point. */
+    private boolean storeUnlessReplayed(byte[] frame, boolean forces) throws IOException {
+        int checksum = Frame.checksum(ByteBuffer.wrap(frame, Frame.HEADER, frame.length - Frame.HEADER));
+        AtomicBoolean isNew = new AtomicBoolean();
+        int recorded;
+        try {
+            recorded = Recorded.value("the append to the inbox " + folder, () -> {
+                try {
+                    isNew.set(true);
+                    store(frame, forces);
+                    return checksum;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+        if (recorded != checksum) {
+            StreamLog.warn("A replay appends other records to the inbox " + folder + " than its earlier attempt, so the"
+                    + " inbox gets both. Take times and random values from the session, or append in an effect.");
+            store(frame, forces);
+        }
+        return isNew.get() || recorded != checksum;
+    }
+
+    private void store(byte[] frame, boolean forces) throws IOException {
         if (Surroundings.ofThisThread() == null) {
             write(frame, forces);
             return;
