@@ -3,6 +3,7 @@ package io.akkord.storage.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.storage.store.OutageWaits;
 import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.net.URL;
@@ -104,8 +105,8 @@ class ServicesTest {
                     .invoke(null, "b", theirs);
 
             assertThatThrownBy(() -> classes.loadClass(BucketStore.class.getName())
-                            .getMethod("of", service.getClass(), kind)
-                            .invoke(null, service, theirs))
+                            .getMethod("of", service.getClass(), kind, classes.loadClass(OutageWaits.class.getName()))
+                            .invoke(null, service, theirs, null))
                     .cause()
                     .hasMessageContaining("<artifactId>opendal</artifactId>");
             Files.writeString(home.resolve(".aws/config"), "[default]\nsso_session = firm\n");
