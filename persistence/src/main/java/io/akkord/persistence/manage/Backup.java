@@ -225,7 +225,10 @@ public final class Backup {
 
     private void copyNew(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
         try (GraphJournal histories = journal.get()) {
-            for (String id : histories.persistenceIds()) {
+            Set<String> ids = histories.persistenceIds();
+            // A graph that was deleted after a failed try is not missing from the backup.
+            unread.keySet().retainAll(ids);
+            for (String id : ids) {
                 Optional<String> stream = Optional.of(id)
                         .filter(GraphHistories::isGraph)
                         .map(GraphHistories::keyOf)

@@ -301,6 +301,19 @@ class BackupTest {
     }
 
     @Test
+    void aGraphThatIsDeletedAfterAFailedTryIsNotReportedAsLeftOut() {
+        write("brief", BEGUN, stored(0), ENDED);
+
+        Backup.Report report = take((graph, task, reader) -> {
+            histories.remove("graph|brief");
+            throw new AkkordException("timed out");
+        });
+
+        assertThat(report.unread()).isEmpty();
+        assertThat(copied()).containsExactly("catalogue");
+    }
+
+    @Test
     void aBackupThatBreaksOffLeavesNothing() {
         write("g", BEGUN, ENDED);
         afterEachEvent = () -> {
