@@ -126,6 +126,7 @@ final class Endurance {
                 List<Routine> clients = startClients(site, stage.nodes(), analyst, backups, data);
                 try {
                     progress.watch("orders", 0, orders::ended);
+                    progress.watch("oldestOrder", 0, orders::oldestOpen);
                     strike(stage, orders, analyst);
                 } finally {
                     clients.forEach(Routine::close);

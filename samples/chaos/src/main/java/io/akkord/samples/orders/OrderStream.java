@@ -132,6 +132,11 @@ public final class OrderStream implements AutoCloseable {
         return customers.values().stream().filter(Future::isDone).count();
     }
 
+    /** Returns the number of the oldest order that has not ended, which stays the same if that one is stuck. */
+    public long oldestOpen() {
+        return customers.values().stream().takeWhile(Future::isDone).count();
+    }
+
     /** Notes what the cluster has acknowledged so far, which a backup that starts now must contain. */
     public RestoredOrders beforeBackup() {
         return new RestoredOrders(
