@@ -179,8 +179,10 @@ class ChoicesTest extends OnOneSlot {
         everywhere(session -> {
             Task<String> slow = signal("slow");
             GraphHandle<String> graph = session.submit(Task.combine(
-                    String::concat, Task.first(slow, Task.literal("quick ")), slow.delayedBy(Duration.ZERO)));
-            Statuses.awaitMessage(graph, "slow");
+                    String::concat,
+                    Task.first(slow, Task.literal("quick ")).checkpointed().withKey("race"),
+                    slow.delayedBy(Duration.ZERO)));
+            assertThat(Results.await(graph.result("race"))).isEqualTo("quick ");
             session.signal(graph.id(), "slow", "slow");
             assertThat(graph.await()).isEqualTo("quick slow");
         });
