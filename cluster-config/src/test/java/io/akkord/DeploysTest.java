@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -66,6 +67,13 @@ class DeploysTest {
                 own.compute(Task.awaiting("go", Boolean.class));
                 return charged + " " + code;
               }
+              @Workflow("forward") static String forward(Order order, boolean isOwn) {
+                Session own = Session.current();
+                own.compute(Task.awaiting("go", Boolean.class));
+                own.compute(Task.call(Steps::charge, isOwn ? new Order("own"[[|, "sale"]]) : order).effect());
+                own.compute(Task.awaiting("end", Boolean.class));
+                return "" + order;
+              }
               static String book(Payment payment, boolean go) { return "booked " + payment; }
               static String edited(boolean go) { return [["old"|"new"]]; }
             }
@@ -79,6 +87,8 @@ class DeploysTest {
                 Task<Boolean> go = Task.awaiting("go", Boolean.class);
                 return switch (name) {
                   case "saga" -> akkord.submit(name, Task.call(Steps::saga, new Order("tea"[[|, null]])).impure());
+                  case "forwarded" -> akkord.submit(name, Task.call(Steps::forward, new Order("pie"[[|, "sale"]]), false));
+                  case "own" -> akkord.submit(name, Task.call(Steps::forward, new Order("pie"[[|, "sale"]]), true));
                   case "declared" -> akkord.submit(name, Task.call([[Shop::sell|Store::serve]], "cake"));
                         case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
                   case "lambda", "fixed-1", "fixed-2" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
@@ -223,6 +233,29 @@ class DeploysTest {
             assertThat(service.graph("lambda").await()).isEqualTo("old");
             assertThat(service.graph("recovered").await()).isEqualTo("recovered");
         });
+    }
+
+    @Test
+    void aReplayAcceptsAComponentThatOldCodeHasDroppedFromItsArgumentsButNoneThatNewCodeAdds() throws Exception {
+        ClassLoader first = compile(1);
+        ClassLoader second = compile(2);
+        run(second, "accept", service -> Statuses.awaitMessage(service.submit("forwarded"), "\"go\""));
+        run(first, "accept", service -> {
+            service.submit("own");
+            List.of("forwarded", "own").forEach(name -> Statuses.awaitMessage(service.go(name), "\"end\""));
+        });
+        run(second, "accept", service -> {
+            List.of("forwarded", "own").forEach(name -> service.node().akkord().signal(name, "end", true));
+
+            assertThat(Results.await(service.graph("forwarded")
+                            .result()
+                            .toCompletableFuture()
+                            .orTimeout(60, TimeUnit.SECONDS)))
+                    .isEqualTo("Order[item=pie, coupon=sale]");
+            assertThat(Statuses.awaitMessage(service.graph("own"), "has diverged"))
+                    .contains("Steps.charge");
+        });
+        assertThat(ledger).containsExactlyInAnyOrder("pie", "own");
     }
 
     private AkkordNode startForSentCode() {

@@ -15,10 +15,12 @@ import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.code.GraphCode;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.UndecodableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What makes two calls the same: their operations, keys and decoded arguments, and how these are connected. Options are no part of
@@ -39,10 +43,35 @@ record CallIdentity(ByteBuffer hash, long shape) {
     /** Of an encoded call, as the present classes read it. */
     static CallIdentity of(byte[] tasks, GraphCode code) {
         GraphSegment call = Growth.ofCall(tasks);
-        byte[] shape = new Hashing(call, code, false).ofOutput();
+        byte[] shape = new Hashing(call, code, null).ofOutput();
         return new CallIdentity(
-                ByteBuffer.wrap(new Hashing(call, code, true).ofOutput()),
+                ByteBuffer.wrap(new Hashing(call, code, value -> asPresentClasses(value, code)).ofOutput()),
                 ByteBuffer.wrap(shape).getLong() | 1);
+    }
+
+    private static byte[] asPresentClasses(byte[] encoded, GraphCode code) {
+        try {
+            return code.codec().encode(code.codec().decodeOwn(encoded));
+        } catch (UndecodableException | OperationRefusedException ofOtherClasses) {
+            return encoded;
+        }
+    }
+
+    /**
+     * Whether a call is a recorded one, except for members that the body's arguments have and the recorded call lacks. During a deploy,
+     * a new client's workflow may begin on an old worker, which drops what it does not know.
+     */
+    static boolean differsByDropped(byte[] recorded, byte[] call, List<byte[]> arguments, GraphCode code) {
+        List<byte[]> earlier = new ArrayList<>();
+        byte[] before = new Hashing(Growth.ofCall(recorded), code, value -> {
+                    earlier.add(value);
+                    return ValueCodec.contentAsIn(List.of(), List.of(), value);
+                })
+                .ofOutput();
+        return Arrays.equals(
+                before,
+                new Hashing(Growth.ofCall(call), code, value -> ValueCodec.contentAsIn(earlier, arguments, value))
+                        .ofOutput());
     }
 
     /**
@@ -52,12 +81,12 @@ record CallIdentity(ByteBuffer hash, long shape) {
      */
     static int[] indexesIn(GraphSegment recorded, GraphSegment call, GraphCode code) {
         Map<ByteBuffer, Deque<Integer>> byShape = new HashMap<>();
-        byte[][] shapes = new Hashing(recorded, code, false).ofTasks();
+        byte[][] shapes = new Hashing(recorded, code, null).ofTasks();
         for (int index = 0; index < shapes.length; index++) {
             byShape.computeIfAbsent(ByteBuffer.wrap(shapes[index]), any -> new ArrayDeque<>())
                     .add(index);
         }
-        return Arrays.stream(new Hashing(call, code, false).ofTasks())
+        return Arrays.stream(new Hashing(call, code, null).ofTasks())
                 .map(shape -> byShape.getOrDefault(ByteBuffer.wrap(shape), new ArrayDeque<>())
                         .poll())
                 .mapToInt(index -> index == null ? -1 : index)
@@ -71,14 +100,17 @@ record CallIdentity(ByteBuffer hash, long shape) {
 
         private final GraphSegment call;
         private final GraphCode code;
+        private final @Nullable UnaryOperator<byte[]> content;
         private final boolean withArguments;
         private final byte[][] hashes;
         private final Map<Integer, byte[]> operations = new HashMap<>();
 
-        Hashing(GraphSegment call, GraphCode code, boolean withArguments) {
+        /** @param content gives what counts of an argument; null if arguments and keys do not count */
+        Hashing(GraphSegment call, GraphCode code, @Nullable UnaryOperator<byte[]> content) {
             this.call = call;
             this.code = code;
-            this.withArguments = withArguments;
+            this.content = content;
+            this.withArguments = content != null;
             this.hashes = new byte[call.taskCount()][];
         }
 
@@ -189,14 +221,7 @@ record CallIdentity(ByteBuffer hash, long shape) {
         }
 
         private byte[] ofValue(byte[] encoded) {
-            if (!withArguments) {
-                return NOTHING;
-            }
-            try {
-                return Sha256.of(code.codec().encode(code.codec().decodeOwn(encoded)));
-            } catch (UndecodableException | OperationRefusedException ofOtherClasses) {
-                return Sha256.of(encoded);
-            }
+            return content == null ? NOTHING : Sha256.of(content.apply(encoded));
         }
 
         private static byte[] hash(PackedWriter content) {

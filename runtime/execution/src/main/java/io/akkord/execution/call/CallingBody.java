@@ -5,6 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -96,6 +97,13 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     @Override
     public int clusterVersion() {
         return row.version;
+    }
+
+    @Override
+    public List<byte[]> arguments() {
+        return LiteralBlock.decode(row.literals()).stream()
+                .map(LiteralBlock.Entry::value)
+                .toList();
     }
 
     private static CallHistory historyOf(TaskRow row, GraphCode code) {

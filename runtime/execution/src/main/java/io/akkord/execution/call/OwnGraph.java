@@ -7,6 +7,7 @@ import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ public interface OwnGraph {
     /** Returns the {@linkplain io.akkord.core.graph.GraphIncarnation incarnation} of the graph. */
     default long life() {
         return 0;
+    }
+
+    /** Returns the encoded literals with which the body was called. */
+    default List<byte[]> arguments() {
+        return List.of();
     }
 
     /** Returns the cluster version whose formats the calls of the body may use. */

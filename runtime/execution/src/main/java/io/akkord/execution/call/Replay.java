@@ -110,7 +110,13 @@ final class Replay {
             return timers.isEmpty() || !hasHeader(equal.element()) ? equal.element() : placeOfTimer(equal, timers);
         }
         int expected = expected();
-        return isEquated(expected, identity.shape()) ? expected : -1;
+        return isEquated(expected, identity.shape()) || differsByDropped(expected, tasks) ? expected : -1;
+    }
+
+    private boolean differsByDropped(int place, CallTasks tasks) {
+        List<byte[]> arguments = graph.arguments();
+        return !arguments.isEmpty()
+                && CallIdentity.differsByDropped(calls.get(place).tasks(), tasks.encoded(), arguments, code);
     }
 
     /**

@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -406,6 +407,26 @@ public final class ValueCodec {
         } catch (RuntimeException | StackOverflowError notComparable) {
             return false;
         }
+    }
+
+    /**
+     * Returns the content of a value as the writer of the earlier ones would have had it. It lacks the members that these lack, if they
+     * say nothing or if the writer was given them and so has dropped them. Makes no object of a user's class.
+     */
+    public static byte[] contentAsIn(List<byte[]> earlier, List<byte[]> given, byte[] value) {
+        ValueCodec codec = new ValueCodec(AllowList.of(List.of()), ValueCodec.class.getClassLoader());
+        try {
+            MemberFilter filter = MemberFilter.withoutDropped(codec.layouts(earlier), codec.layouts(given));
+            return codec.encode(codec.reader(value).value(filter));
+        } catch (RuntimeException | StackOverflowError notComparable) {
+            return value;
+        }
+    }
+
+    private Map<Integer, Layout> layouts(List<byte[]> values) {
+        Map<Integer, Layout> all = new HashMap<>();
+        values.forEach(value -> all.putAll(reader(value).header()));
+        return all;
     }
 
     /**

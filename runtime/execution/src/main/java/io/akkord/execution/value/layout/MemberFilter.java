@@ -19,6 +19,12 @@ public interface MemberFilter {
         return (layout, name, value) -> has(earlier, layout, name) || !Member.isAbsent(value);
     }
 
+    /** As {@link #withoutGained}, but also leaves out the members that the earlier code was given and did not know. */
+    static MemberFilter withoutDropped(Map<Integer, Layout> earlier, Map<Integer, Layout> given) {
+        return (layout, name, value) -> has(earlier, layout, name)
+                || !(Member.isAbsent(value) || (given.containsKey(layout.key()) && has(given, layout, name)));
+    }
+
     private static boolean has(Map<Integer, Layout> others, Layout layout, String name) {
         return others.getOrDefault(layout.key(), layout).names().contains(name);
     }
