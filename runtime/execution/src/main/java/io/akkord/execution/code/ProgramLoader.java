@@ -4,8 +4,10 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.convert.Serializers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,6 +103,22 @@ final class ProgramLoader extends URLClassLoader {
         fetch();
         URL own = ProvidedClasses.isResource(name) ? null : findResource(name);
         return own == null ? super.getResource(name) : own;
+    }
+
+    /** The JDK's cache of jars would keep a file of each deployed version open for good. */
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        URL resource = getResource(name);
+        if (resource == null) {
+            return null;
+        }
+        try {
+            URLConnection connection = resource.openConnection();
+            connection.setUseCaches(false);
+            return connection.getInputStream();
+        } catch (IOException unreadable) {
+            return null;
+        }
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskRun;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -56,6 +57,20 @@ class WorkerCodeTest {
         assertThat(loader.getResourceAsStream("version.txt")).hasContent("2");
         assertThat(loader.loadClass(Task.class.getName())).isSameAs(Task.class);
         assertThat(((SentCode) worker.of(program)).loader()).isSameAs(loader);
+    }
+
+    @Test
+    void readingAResourceLeavesItsJarInNoCacheThatOutlivesTheProgram() throws Exception {
+        URLClassLoader loader = (URLClassLoader) ((SentCode) worker().of(sent(compiled(2)))).loader();
+        try (InputStream version = loader.getResourceAsStream("version.txt")) {
+            assertThat(version).hasContent("2");
+        }
+        URL resource = loader.getResource("version.txt");
+        for (URL jar : loader.getURLs()) {
+            Files.delete(Path.of(jar.toURI()));
+        }
+
+        assertThatThrownBy(resource::openStream).isInstanceOf(IOException.class);
     }
 
     @Test
