@@ -27,10 +27,12 @@ import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.verify.BackupManifest;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -54,7 +56,7 @@ import java.util.stream.Stream;
  */
 public final class Backup {
 
-    private static final int LISTINGS = 2;
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     /** Streams the stored result of a task to a reader that returns its CRC32C; empty if it is not there intact. */
     public interface ResultSource {
@@ -101,6 +103,7 @@ public final class Backup {
     private final List<CatalogueEvent.GraphClosed> closed = new ArrayList<>();
     private final List<Damage> damaged = new ArrayList<>();
     private final Map<String, String> unread = new LinkedHashMap<>();
+    private final Set<String> unreadStreams = new HashSet<>();
     private final List<String> missing = new ArrayList<>();
     private final long nowMillis = System.currentTimeMillis();
     private long events;
@@ -125,6 +128,16 @@ public final class Backup {
      */
     public static Report take(
             Supplier<GraphJournal> journal, Optional<ResultSource> results, BackupSource cluster, Path directory) {
+        return take(journal, results, cluster, directory, Duration.ZERO);
+    }
+
+    /** @param patience how long to keep trying the graphs and streams that cannot be read, as during an outage */
+    public static Report take(
+            Supplier<GraphJournal> journal,
+            Optional<ResultSource> results,
+            BackupSource cluster,
+            Path directory,
+            Duration patience) {
         Path target = directory.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new JournalUnavailableException(target + " already exists; specify a new directory for the backup");
@@ -133,7 +146,7 @@ public final class Backup {
             Path above = Files.createDirectories(Objects.requireNonNull(target.getParent()));
             Path unfinished = Files.createTempDirectory(above, target.getFileName() + ".unfinished-");
             try {
-                Report report = new Backup(unfinished, results, cluster).write(journal);
+                Report report = new Backup(unfinished, results, cluster).write(journal, patience);
                 OpenFiles.move(unfinished, target);
                 DurableFiles.sync(above);
                 return report;
@@ -148,7 +161,7 @@ public final class Backup {
         }
     }
 
-    private Report write(Supplier<GraphJournal> journal) throws IOException {
+    private Report write(Supplier<GraphJournal> journal, Duration patience) throws IOException {
         Path copy = directory.resolve("journal");
         Files.createDirectory(spools());
         OutboxBackup outbox = OutboxBackup.beside(copy);
@@ -157,9 +170,8 @@ public final class Backup {
             code.add(program.getValue(), program.getKey());
         }
         try (LevelDbRewriter.NewJournal target = new LevelDbRewriter.NewJournal(copy)) {
-            for (int listing = 0; listing < LISTINGS; listing++) {
-                copyNew(journal, target);
-            }
+            copyNew(journal, target);
+            copyRest(journal, target, patience);
             copyNames(journal.get(), target, copy);
             closed.sort(Comparator.comparingLong(CatalogueEvent.GraphClosed::wallMillis));
             CatalogueHistory catalogue =
@@ -223,11 +235,41 @@ public final class Backup {
         return directory.resolve("histories");
     }
 
+    /** Copies the graphs that have begun meanwhile, and those that could not be read. */
+    private void copyRest(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target, Duration patience)
+            throws IOException {
+        long began = System.nanoTime();
+        while (true) {
+            boolean isLast = System.nanoTime() - began >= patience.toNanos();
+            try {
+                copyNew(journal, target);
+                if (isLast || (unread.isEmpty() && unreadStreams.isEmpty())) {
+                    return;
+                }
+            } catch (AkkordException unlisted) {
+                if (isLast
+                        || unlisted instanceof ClusterUnavailableException
+                        || unlisted instanceof CheckpointException) {
+                    throw unlisted;
+                }
+            }
+            try {
+                Thread.sleep(PAUSE.toMillis());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the backup was interrupted");
+            }
+        }
+    }
+
     private void copyNew(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
         try (GraphJournal histories = journal.get()) {
             Set<String> ids = histories.persistenceIds();
             // A graph that was deleted after a failed try is not missing from the backup.
             unread.keySet().retainAll(ids);
+            seenStreams.removeAll(unreadStreams);
+            brokenStreams.keySet().removeAll(unreadStreams);
+            unreadStreams.clear();
             for (String id : ids) {
                 Optional<String> stream = Optional.of(id)
                         .filter(GraphHistories::isGraph)
@@ -251,6 +293,7 @@ public final class Backup {
         try {
             return new StreamCopy(stream, cluster, directory.resolve("checkpoints"), spools()).take(journal);
         } catch (RuntimeException e) {
+            unreadStreams.add(stream);
             return new StreamCopy.Outcome(Map.of(), 0, Optional.of("it is left out: " + reasonToLeaveOut(e)));
         }
     }

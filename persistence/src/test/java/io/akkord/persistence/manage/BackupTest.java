@@ -39,6 +39,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -311,6 +313,32 @@ class BackupTest {
 
         assertThat(report.unread()).isEmpty();
         assertThat(copied()).containsExactly("catalogue");
+    }
+
+    @Test
+    void aPatientBackupOutlastsAnOutageThatAlsoFailsAListing() {
+        write("g", BEGUN, stored(0), ENDED);
+        AtomicInteger listings = new AtomicInteger();
+
+        Backup.Report report = Backup.take(
+                () -> {
+                    if (listings.incrementAndGet() == 2) {
+                        throw new AkkordException("the database is away");
+                    }
+                    return GraphJournal.of(new Store());
+                },
+                Optional.of((graph, task, reader) -> {
+                    if (listings.get() == 1) {
+                        throw new AkkordException("timed out");
+                    }
+                    return give(VALUE, reader);
+                }),
+                BackupSource.onlyHistories(),
+                directory.resolve("backup"),
+                Duration.ofMinutes(1));
+
+        assertThat(report.unread()).isEmpty();
+        assertThat(copied()).containsExactlyInAnyOrder("graph|g", "catalogue");
     }
 
     @Test

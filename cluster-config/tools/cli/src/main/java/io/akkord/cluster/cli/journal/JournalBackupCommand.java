@@ -14,6 +14,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.manage.Backup;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -31,6 +32,9 @@ import picocli.CommandLine.Parameters;
             "Use \"akkord journal restore\" to restore the backup."
         })
 final class JournalBackupCommand implements Callable<Integer> {
+
+    /** Outlasts a failover of the database or a restart of a node. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final CommandContext context;
 
@@ -63,7 +67,8 @@ final class JournalBackupCommand implements Callable<Integer> {
                     () -> JournalSource.journalOf(access),
                     results,
                     new ClusterBackupSource(access.session(), access.admin()),
-                    directory);
+                    directory,
+                    PATIENCE);
             if (cluster.json()) {
                 context.terminal().data(json(report));
             }
