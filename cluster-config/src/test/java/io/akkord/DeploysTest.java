@@ -184,7 +184,7 @@ class DeploysTest {
                     .doesNotContain("--accept-changed");
 
             Map.Entry<String, String> successor = advisedSuccessor(service.go("fixed-1"));
-            assertThat(successor.getValue()).isEqualTo("Deployed.java:36");
+            assertThat(successor.getValue()).isEqualTo("Deployed.java:45");
             assertThatThrownBy(() -> Results.await(service.graph("fixed-1")
                             .acceptChanged(Map.of(successor.getKey(), "Deployed.java:1"), "ada")))
                     .hasMessageContaining("Deployed.java:1 is not a possible successor");
