@@ -6,6 +6,7 @@ import io.akkord.execution.value.rules.Rule;
 import io.akkord.execution.value.shared.SharedMap;
 import io.akkord.execution.value.shared.SharedSet;
 import io.akkord.execution.value.type.Notices;
+import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -71,10 +72,11 @@ final class CollectionForms {
     }
 
     private static void addRules(Forms.Table table) {
-        table.add(Tags.CASE_INSENSITIVE_MAP, in -> {
-            CaseInsensitiveMap map = new CaseInsensitiveMap(in.oneByte() != 0);
-            return readInto(in, in.count(), map);
-        });
+        table.add(
+                Tags.CASE_INSENSITIVE_MAP,
+                in -> in.oneByte() == 0
+                        ? readInto(in, in.count(), new CaseInsensitiveMap(false))
+                        : readLoweringMap(in));
         table.add(Tags.CASE_INSENSITIVE_SET, in -> readInto(in, in.count(), CaseInsensitiveMap.newSet()));
         table.add(Tags.ACCESS_ORDERED_MAP, in -> {
             int count = in.count();
@@ -85,6 +87,18 @@ final class CollectionForms {
             readInto(in, in.count(), defaults);
             return readInto(in, in.count(), new Properties(defaults));
         });
+    }
+
+    /** Such a map stores the text of each key, so any other key is damage. */
+    private static CaseInsensitiveMap readLoweringMap(ValueReader in) {
+        Map<@Nullable Object, @Nullable Object> entries = readInto(in, in.count(), new LinkedHashMap<>());
+        if (entries.keySet().stream().anyMatch(key -> key != null && !(key instanceof String))) {
+            throw UndecodableException.permanent("a map of lower-case keys has a key that is not a string", null);
+        }
+        CaseInsensitiveMap map = new CaseInsensitiveMap(true);
+        map.putAll(entries);
+        in.requireDistinct(entries.size(), map.size());
+        return map;
     }
 
     /** Keeps or refuses the {@link Rule} of a collection. Graphs of older cluster versions get the plain form and a warning. */

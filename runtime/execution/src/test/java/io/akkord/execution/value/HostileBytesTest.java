@@ -256,4 +256,18 @@ class HostileBytesTest {
                 .hasMessageContaining("omit the flag");
         assertThat(codec.decode(codec.encode(usual))).hasToString(usual.pattern());
     }
+
+    @Test
+    void aMapOfLowerCaseKeysIsRefusedIfAKeyIsNotAString() {
+        ValueWriter out = ValueWriter.keeping(100);
+        out.oneByte(Tags.CASE_INSENSITIVE_MAP);
+        out.oneByte(1);
+        out.unsigned(1);
+        Forms.write(out, new byte[1]);
+        Forms.write(out, "value");
+
+        assertThatThrownBy(() -> codec.decode(out.toBytes()))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining("not a string");
+    }
 }
