@@ -60,7 +60,11 @@ public final class CodeReceiver {
 
     /** The marks go first, so that a file which is reported as present is not pruned. */
     private ClientReply wanted(List<String> hashes) throws IOException {
-        new SupportFiles(place).markUsed(hashes);
+        try {
+            new SupportFiles(place).markUsed(hashes);
+        } catch (IOException e) {
+            throw new StoreAwayException("the marks of unused code in " + place + " cannot be removed: " + e, e);
+        }
         return new ClientReply.CodeWanted(store.lacking(hashes));
     }
 
