@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.akkord.api.internal.os.Procfs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Maven has no server of Google's or Azure's: this one refuses all, and shows what it is sent. */
 class OtherBucketsTest {
@@ -54,6 +57,16 @@ class OtherBucketsTest {
             isRefused("az://shop/a", "Read");
         }
         assertThat(requests).startsWith("/account/shop/a?sig=hidden null");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCrashWouldLeaveNoCopyOfTheNativeLibrary() throws IOException {
+        googleGetsTheTokenAndMessagesDoNot();
+
+        assertThat(Procfs.mappings().lines().filter(line -> line.contains("libopendal_java")))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith("(deleted)"));
     }
 
     private void isRefused(String url, String right) {

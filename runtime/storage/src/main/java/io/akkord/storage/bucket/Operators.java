@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import io.akkord.api.internal.os.NativeCode;
 import java.lang.ref.Cleaner;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class Operators {
 
     private Operators(String kind, Map<String, String> options) {
         AsyncOperator base = AsyncOperator.of(kind, options);
+        NativeCode.deleteUnpacked("libopendal_java\\d+\\.so");
         AsyncOperator repeating = base.layer(RetryLayer.builder().build());
         this.options = options;
         this.plain = base.blocking();

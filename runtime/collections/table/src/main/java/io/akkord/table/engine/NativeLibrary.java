@@ -2,16 +2,12 @@ package io.akkord.table.engine;
 
 import io.akkord.api.internal.os.NativeCode;
 import io.akkord.api.internal.os.OperatingSystem;
-import io.akkord.api.internal.os.Procfs;
 import io.akkord.api.scratch.LibraryFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Loads DuckDB's native library. Its driver unpacks these 70 MB to a new temporary file in each process, and deletes that only at an
@@ -19,8 +15,6 @@ import java.util.regex.Pattern;
  * temporary directory forbids programs, the library goes into the {@link LibraryFolder}.
  */
 final class NativeLibrary {
-
-    private static final Pattern UNPACKED = Pattern.compile("/.*libduckdb_java\\d+\\.so$", Pattern.MULTILINE);
 
     private static boolean loaded;
 
@@ -54,7 +48,7 @@ final class NativeLibrary {
         } catch (IOException | ReflectiveOperationException e) {
             throw new CompletionException(e);
         }
-        deleteDriversCopy();
+        NativeCode.deleteUnpacked("libduckdb_java\\d+\\.so");
     }
 
     private static void choosePlace(Path scratch) throws IOException, IllegalAccessException {
@@ -63,16 +57,5 @@ final class NativeLibrary {
             return;
         }
         DriverRedirect.unpackInto(LibraryFolder.get(scratch));
-    }
-
-    private static void deleteDriversCopy() {
-        try {
-            Matcher mapped = UNPACKED.matcher(Procfs.mappings());
-            if (mapped.find()) {
-                Files.delete(Path.of(mapped.group()));
-            }
-        } catch (IOException notLinux) {
-            // It is left to the driver.
-        }
     }
 }

@@ -6,6 +6,7 @@ import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
+import io.akkord.api.internal.os.NativeCode;
 import io.akkord.learn.data.LearnException;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class OnnxRuntime {
                 // What fails is thrown as well as logged.
                 OrtEnvironment environment = OrtEnvironment.getEnvironment(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL);
                 environment.setTelemetry(false);
+                NativeCode.deleteUnpacked("onnxruntime-java\\d+/libonnxruntime\\w*\\.so");
                 loaded = environment;
             } catch (LinkageError missing) {
                 throw new LearnException(NativeArtifact.ONNX_RUNTIME.explain(missing), missing);
