@@ -91,6 +91,7 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     @Override
     public void write(Part part, Store.Bytes bytes) throws IOException {
+        restoreParents();
         try {
             FolderPermissions.makeStaging(store, target, beside(TRIES));
             store.write(beside(TRIES).resolve(part.attempt()), bytes, true);
@@ -101,8 +102,14 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         }
     }
 
+    /** A parent that its own commit has moved away must not be created anew, because that would hide its contents. */
+    private void restoreParents() throws IOException {
+        Swap.undoAround(store, target.parent());
+    }
+
     @Override
     public void commit(List<Part> parts) throws IOException {
+        restoreParents();
         try {
             if (!isCommitted()) {
                 replaceTarget(assemble(parts));
@@ -183,13 +190,29 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
                 store.rename(fresh, target);
                 return;
             } catch (IOException e) {
-                // A write that began between the two renames has moved the target back.
-                boolean wasUndone = !putBack() && isAway && exists(target) && exists(fresh);
+                boolean wasInTheWay = isAway && removeEmptyTarget();
+                // A write that began between the two renames may have moved the target back.
+                boolean wasUndone = (!putBack() || wasInTheWay) && isAway && exists(target) && exists(fresh);
                 if (!wasUndone || swaps == MOST_SWAPS) {
                     throw e;
                 }
             }
         }
+    }
+
+    /** A writer of a subdirectory may have created the target anew between the two renames, for nothing but its staging. */
+    private boolean removeEmptyTarget() throws IOException {
+        if (!exists(target) || !exists(old()) || !version().equals(FolderVersion.EMPTY)) {
+            return false;
+        }
+        Location aside = swap().folder().resolve("empty");
+        store.rename(target, aside);
+        if (!versionOf(aside).equals(FolderVersion.EMPTY)) {
+            store.rename(aside, target);
+            return false;
+        }
+        store.delete(aside);
+        return true;
     }
 
     private void moveTargetAway() throws IOException {

@@ -223,4 +223,39 @@ class LocalStoreTest extends OutputContract {
     void exactlyOneOfTwoInterleavedCommitsSucceedsAndItsDataStays() throws IOException {
         overtakeACommitAtEachStep();
     }
+
+    @Test
+    void exactlyOneOfTheCommitsToADirectoryAndToItsPartitionSucceeds() throws IOException {
+        overtakeANestedCommitAtEachStep(1);
+    }
+
+    @Test
+    void aPartitionsWriterDoesNotHideADirectoryWhoseCommitWasInterrupted() throws IOException {
+        write("out/day=1/a.csv", "1");
+        OutputFolder partition = OutputFolder.open(root + "/out/day=2", false);
+        OutputFolder all = OutputFolder.open(root + "/out", true);
+        cutOffBetweenRenames(all, List.of());
+
+        OutputFolder.publish(partition, List.of(List.of(partition.write("a.csv", of("2")))));
+
+        assertThat(contents("/out")).containsExactly("1", "2");
+    }
+
+    @Test
+    void aCommitSucceedsIfItsDirectoryIsCreatedAnewBetweenItsRenames() throws IOException {
+        write("out/day=1/a.csv", "old");
+        OutputFolder all = OutputFolder.open(root + "/out", true);
+        List<OutputFolder.Part> parts = List.of(all.write("a.csv", of("new")));
+        Location target = Location.of(all.url());
+        AtomicInteger left = new AtomicInteger(1);
+        Store racing = observed(storage.store(target), "rename", () -> {
+            if (Files.notExists(target.toPath()) && left.getAndDecrement() > 0) {
+                Files.createDirectories(target.toPath().resolve(".day=2.0123456789abcdef.tries"));
+            }
+        });
+
+        all.committer(racing, target).commit(parts);
+
+        assertThat(contents("/out")).containsExactly("new");
+    }
 }

@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,6 +284,64 @@ abstract class OutputContract extends StoreContract {
                 .filteredOn(path -> path.matches(".*/out/.*csv"))
                 .hasSize(1);
         return left.get() < 0;
+    }
+
+    /** Runs a whole write of a partition before each change that a commit of its directory makes, and the other way round. */
+    void overtakeANestedCommitAtEachStep(int mostWinners) throws IOException {
+        for (boolean isPartitionSlow : List.of(false, true)) {
+            int steps = 0;
+            while (isOvertakenByNested(isPartitionSlow, steps, mostWinners)) {
+                steps++;
+            }
+            assertThat(steps).isGreaterThan(1);
+        }
+    }
+
+    private boolean isOvertakenByNested(boolean isPartitionSlow, int steps, int mostWinners) throws IOException {
+        root = newFolder();
+        overwrite("/out/day=1", "old");
+        overwrite("/out/day=2", "old");
+        OutputFolder all = OutputFolder.open(root + "/out", true);
+        OutputFolder partition = OutputFolder.open(root + "/out/day=1", true);
+        OutputFolder slow = isPartitionSlow ? partition : all;
+        OutputFolder rival = isPartitionSlow ? all : partition;
+        List<OutputFolder> winners = new ArrayList<>();
+        AtomicInteger left = new AtomicInteger(steps);
+
+        competeNested(slow, winners, () -> {
+            if (left.getAndDecrement() == 0) {
+                competeNested(rival, winners, () -> {});
+            }
+        });
+
+        String others = winners.contains(all) ? "all" : "old";
+        List<List<String>> allowed = new ArrayList<>();
+        allowed.add(List.of(winners.contains(partition) ? "day" : others, others));
+        if (winners.size() == 2) {
+            allowed.add(List.of("all", "all"));
+        }
+        String moment = slow.url() + " after " + steps + " steps";
+        assertThat(winners).as(moment).hasSizeBetween(1, mostWinners);
+        try {
+            assertThat(contents("/out")).as(moment).isIn(allowed);
+        } catch (FileSystemException e) {
+            // The clean-up of one commit has deleted a file of the other.
+            assertThat(winners).as(moment).hasSize(2);
+            assertThat(e).hasMessageContaining("is missing, although");
+        }
+        return left.get() < 0;
+    }
+
+    private void competeNested(OutputFolder folder, List<OutputFolder> winners, Step beforeChange) {
+        try {
+            List<Part> parts = folder.url().endsWith("/out")
+                    ? List.of(folder.write("day=1/a.csv", of("all")), folder.write("day=2/a.csv", of("all")))
+                    : List.of(folder.write("a.csv", of("day")));
+            commit(folder, parts, beforeChange);
+            winners.add(folder);
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("another writer");
+        }
     }
 
     private void compete(String name, List<String> winners, OutputFolder folder, List<Part> parts, Step beforeChange) {

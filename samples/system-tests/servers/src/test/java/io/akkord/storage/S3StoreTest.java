@@ -34,6 +34,11 @@ class S3StoreTest extends ServerContract {
     }
 
     @Test
+    void interleavedCommitsToADirectoryAndToItsPartitionLeaveTheRowsOfOneOrAnError() throws IOException {
+        overtakeANestedCommitAtEachStep(2);
+    }
+
+    @Test
     void aResumedCleanUpKeepsAPartitionThatWasWrittenMeanwhile() throws IOException {
         overwrite("/out/day=1", "old");
         OutputFolder all = OutputFolder.open(root + "/out", true);
