@@ -330,6 +330,12 @@ class DeploysTest {
             Results.await(graph.acceptChanged(Map.ofEntries(advisedSuccessor(graph)), "ada"));
 
             assertThat(graph.await()).isEqualTo("old, then new!");
+
+            node.access().admin().prune(graph.id(), true);
+            assertThat(warningsOfSubmitting(node, first))
+                    .singleElement()
+                    .asString()
+                    .contains("cannot be compared");
         }
     }
 
@@ -346,7 +352,7 @@ class DeploysTest {
         }
         return said.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
-                .filter(text -> text.contains("keeps the code"))
+                .filter(text -> text.startsWith("Graph sent "))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
@@ -8,6 +9,7 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.log.Notice;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -27,26 +29,33 @@ final class KeptCode {
     }
 
     /** Makes a submission, and warns before it is accepted. The question goes ahead of it, and so adds no round trip. */
-    <T> CompletionStage<T> around(GraphId id, ProgramCode own, Supplier<CompletionStage<T>> submission) {
+    CompletionStage<GraphStatus> around(
+            GraphId id, ProgramCode own, Supplier<CompletionStage<GraphStatus>> submission) {
         if (!mayDiffer(id, own) || !isNew(new Submission(id, own.hash()))) {
             return submission.get();
         }
-        CompletionStage<Boolean> differs = gateway.ask(id.value(), GraphCommand.GetProgram::new)
-                .handle((reply, unanswered) -> reply instanceof ClientReply.Program stored
-                        && stored.code()
-                                .filter(code -> isOtherUpload(code, own))
-                                .isPresent());
+        CompletionStage<Optional<ClientReply>> program = gateway.ask(id.value(), GraphCommand.GetProgram::new)
+                .handle((reply, unanswered) -> Optional.ofNullable(reply));
         return submission
                 .get()
-                .thenCompose(accepted -> differs.thenApply(isOther -> {
-                    if (isOther) {
-                        Notice.give(
-                                "Graph " + id + " exists already, and keeps the code and the shell variables that were"
-                                        + " uploaded with it, although this program's differ. To run the new ones, use another"
-                                        + " name, or call replaceCode on the graph's handle.");
-                    }
+                .thenCompose(accepted -> program.thenApply(reply -> {
+                    reply.ifPresent(stored -> compare(own, stored, accepted));
                     return accepted;
                 }));
+    }
+
+    private static void compare(ProgramCode own, ClientReply reply, GraphStatus accepted) {
+        if (reply instanceof ClientReply.Program stored
+                && stored.code().filter(code -> isOtherUpload(code, own)).isPresent()) {
+            Notice.give(
+                    "Graph " + accepted.id() + " exists already, and keeps the code and the shell variables that were"
+                            + " uploaded with it, although this program's differ. To run the new ones, use another"
+                            + " name, or call replaceCode on the graph's handle.");
+        } else if (reply instanceof ClientReply.Refused && accepted.state().isFinal()) {
+            Notice.give(
+                    "Graph " + accepted.id() + " has ended before, and does not run again. Its history was pruned, so"
+                            + " its code cannot be compared with this program's. If the code has changed, use another name.");
+        }
     }
 
     /** Streams are deployed by their own rules, and a scattered value has no code. */
