@@ -20,6 +20,7 @@ public final class StaleResultCleanup {
     private final Consumer<GraphCommand> supervisor;
     private final List<GraphCommand> held = new ArrayList<>();
     private boolean isClear;
+    private boolean hasWarned;
 
     /** @param supervisor takes the commands that were held back */
     public StaleResultCleanup(GraphContext graph, Consumer<GraphCommand> supervisor) {
@@ -64,7 +65,8 @@ public final class StaleResultCleanup {
     }
 
     private boolean refuses(GraphCommand submission, StoreAnswer<GraphId> answer) {
-        if (answer instanceof StoreAnswer.Unknown) {
+        if (answer instanceof StoreAnswer.Unknown && !hasWarned) {
+            hasWarned = true;
             graph.warn("the submission of graph " + graph.id() + " waits: " + answer.reason());
         } else if (answer instanceof StoreAnswer.Failed) {
             graph.host()
