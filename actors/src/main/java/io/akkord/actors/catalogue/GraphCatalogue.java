@@ -282,6 +282,20 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         }
 
         @Override
+        public void expireTombstones(long beforeMillis) {
+            context.pipeToSelf(
+                    index.expireTombstones(beforeMillis),
+                    (done, error) -> new Run(() -> {
+                        if (error != null) {
+                            context.getLog()
+                                    .warn(
+                                            "the tombstones of pruned graphs stay in the journal for now: {}",
+                                            Results.causeOf(error).getMessage());
+                        }
+                    }));
+        }
+
+        @Override
         public void used(GraphId graph, long wallMillis) {
             index.used(graph, wallMillis);
         }

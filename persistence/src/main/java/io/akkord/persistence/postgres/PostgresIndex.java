@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -178,6 +179,19 @@ public final class PostgresIndex implements GraphIndex {
     @Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
         return run(connection -> tables.update(connection, EXPIRE, beforeMillis, beforeMillis, most), () -> 0);
+    }
+
+    @Override
+    public CompletionStage<Void> expireTombstones(long beforeMillis) {
+        return expireTombstones(beforeMillis, 0);
+    }
+
+    /** Each page is a request of its own, so that a long search holds no connection. */
+    private CompletionStage<Void> expireTombstones(long beforeMillis, long behind) {
+        return run(connection -> new Tombstones(tables).expire(connection, beforeMillis, behind), OptionalLong::empty)
+                .thenCompose(next -> next.isPresent()
+                        ? expireTombstones(beforeMillis, next.getAsLong())
+                        : CompletableFuture.allOf());
     }
 
     @Override

@@ -4,15 +4,19 @@ import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +89,58 @@ record Tombstones(IndexTables tables) {
             entries AS (DELETE FROM %1$s.graph_index AS old USING gone WHERE old.graph = gone.graph COLLATE "C")
             DELETE FROM %1$s.event_journal USING gone
             WHERE persistence_id = gone.id AND sequence_number = gone.number AND NOT gone.stays""";
+
+    private static final int SEARCHED_AT_A_TIME = 2000;
+
+    private static final String PAGE =
+            """
+            SELECT max(ordering), min(write_timestamp)
+            FROM (SELECT ordering, write_timestamp FROM %s.event_journal WHERE ordering > ? ORDER BY ordering LIMIT ?) AS page""";
+
+    /** No tombstone has 512 bytes. */
+    private static final String ONLY_EVENTS =
+            """
+            SELECT sequence_number, event_ser_id, event_payload, writer, write_timestamp, persistence_id
+            FROM %1$s.event_journal AS old
+            WHERE ordering > ? AND ordering <= ? AND write_timestamp < ? AND NOT deleted AND octet_length(event_payload) < 512
+              AND sequence_number = (SELECT min(sequence_number) FROM %1$s.event_journal WHERE persistence_id = old.persistence_id)
+              AND sequence_number = (SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = old.persistence_id)""";
+
+    /**
+     * Deletes the tombstones from before a time in one page of events. Each would keep a page of both indexes from being reused.
+     *
+     * @param behind the ordering before the page
+     * @return the last ordering of the page, unless it has no old event
+     */
+    OptionalLong expire(Connection connection, long beforeMillis, long behind) throws SQLException {
+        IndexTables.Row<OptionalLong> end = row -> row.getLong(1) > behind && row.getLong(2) < beforeMillis
+                ? OptionalLong.of(row.getLong(1))
+                : OptionalLong.empty();
+        OptionalLong last =
+                tables.query(connection, PAGE, end, behind, SEARCHED_AT_A_TIME).get(0);
+        if (last.isEmpty()) {
+            return last;
+        }
+        List<Tombstone> old =
+                tables.query(connection, ONLY_EVENTS, Tombstones::read, behind, last.getAsLong(), beforeMillis).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (!old.isEmpty()) {
+            // This deletes a snapshot that was stored late, which only the tombstone has overruled.
+            deleteEvents(connection, old);
+            forget(connection, old);
+        }
+        return last;
+    }
+
+    private static Optional<Tombstone> read(ResultSet row) throws SQLException {
+        String history = row.getString(6);
+        return Optional.of(PostgresJournalReader.entry(row))
+                .filter(event -> GraphHistories.isGraph(history)
+                        && event.isRecord()
+                        && IndexedStates.enteredWith(event.record()).equals(Optional.of(IndexedState.DELETED)))
+                .map(event -> new Tombstone(GraphHistories.graphOf(history), event, Optional.empty(), false));
+    }
 
     Set<GraphId> giveUp(Connection connection, List<Tombstone> graphs) throws SQLException {
         Map<String, String> writers = lastWriters(connection, graphs);

@@ -56,6 +56,14 @@ public interface GraphIndex {
     /** Deletes at most so many records of graphs that ended before a time, and says how many. */
     CompletionStage<Integer> expireNames(long beforeMillis, int most);
 
+    /**
+     * Deletes the histories that consist of a tombstone from before a time. A store that does not check the predecessor of an
+     * event keeps them, because a supervisor may have read the tombstone and be about to append to it.
+     */
+    default CompletionStage<Void> expireTombstones(long beforeMillis) {
+        return CompletableFuture.allOf();
+    }
+
     /** At most so many records, in ascending order of their keys, behind a key; the empty key is before all. */
     CompletionStage<List<StoredName>> names(String behind, int most);
 

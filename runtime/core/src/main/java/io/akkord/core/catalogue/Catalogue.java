@@ -172,7 +172,7 @@ public final class Catalogue {
         register.tick(() -> {
             host.onTick(state.open().size(), slots.withSlots(quotas.useByOwner()));
             waker.eachSecond();
-            names.eachSecond(timers.wallMillis());
+            names.eachSecond(timers.wallMillis(), state.isIndexed());
             if (refusal.isEmpty()) {
                 pruning.eachSecond(state, timers.wallMillis());
             }

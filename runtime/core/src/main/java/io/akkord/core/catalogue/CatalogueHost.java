@@ -36,6 +36,9 @@ public interface CatalogueHost {
     /** Deletes a limited number of the name records of graphs that ended before a time, and reports how many it deleted. */
     void expireNames(long beforeMillis, int limit, IntConsumer then);
 
+    /** Deletes the tombstones that were left by graphs which were pruned before a time. */
+    default void expireTombstones(long beforeMillis) {}
+
     /** Notes in the index when a scattered value was last used. */
     default void used(GraphId graph, long wallMillis) {}
 

@@ -1,13 +1,20 @@
 package io.akkord.core.catalogue;
 
 import io.akkord.core.space.RetentionPolicy;
+import java.time.Duration;
 
-/** Deletes the records of expired names. They protect nothing any more, so this only frees space. */
+/** Deletes the records of expired names, and old tombstones. They protect nothing any more, so this only frees space. */
 final class NameExpiry {
     private static final int SECONDS_BETWEEN_SWEEPS = 60;
 
     /** The journal does nothing else while it deletes a batch. */
     private static final int BATCH = 500;
+
+    /** A tombstone matters while a worker that was cut off holds its graph, which it gives up after ten minutes. */
+    private static final long LEAST_TOMBSTONE_MILLIS = Duration.ofMinutes(15).toMillis();
+
+    /** A search for tombstones reads all old events, so it is made only so often in their lifetime. */
+    private static final int SEARCHES = 10;
 
     private final CatalogueHost host;
     private final RetentionPolicy retention;
@@ -19,7 +26,12 @@ final class NameExpiry {
         this.retention = retention;
     }
 
-    void eachSecond(long nowMillis) {
+    /** @param isIndexed whether every coordinator can do without tombstones */
+    void eachSecond(long nowMillis, boolean isIndexed) {
+        long lifetime = Math.max(LEAST_TOMBSTONE_MILLIS, retention.keepNamedMillis());
+        if (isIndexed && seconds % (lifetime / SEARCHES / 1000) == SECONDS_BETWEEN_SWEEPS / 2) {
+            host.expireTombstones(nowMillis - lifetime);
+        }
         if (seconds++ % SECONDS_BETWEEN_SWEEPS == 0 && !isSweeping) {
             isSweeping = true;
             expire(nowMillis - retention.keepNamedMillis());

@@ -27,6 +27,7 @@ class CatalogueTest implements CatalogueHost, Timers {
     private final List<List<CatalogueEvent>> writes = new ArrayList<>();
     private final List<String> pruned = new ArrayList<>();
     private final List<CatalogueReply> replies = new ArrayList<>();
+    private final List<Long> searches = new ArrayList<>();
     private final CatalogueState state = new CatalogueState();
     private final Catalogue catalogue = new Catalogue(state, new RetentionPolicy(1, Long.MAX_VALUE), this, this);
 
@@ -94,6 +95,21 @@ class CatalogueTest implements CatalogueHost, Timers {
         ticks.remove().run();
 
         assertThat(pruned).containsExactly("unseen");
+    }
+
+    @Test
+    void tombstonesAreSearchedSoonAfterTheStartAndThenSeldom() {
+        catalogue.start();
+        IntStream.range(0, 20).forEach(second -> ticks.remove().run());
+        catalogue.load(List.of(), Map.of());
+        IntStream.range(0, 600).forEach(second -> ticks.remove().run());
+
+        assertThat(searches).containsExactly(9 - Duration.ofDays(30).toMillis());
+    }
+
+    @Override
+    public void expireTombstones(long beforeMillis) {
+        searches.add(beforeMillis);
     }
 
     private void enter(String graph) {

@@ -273,6 +273,33 @@ class PostgresDatabaseTest {
                 .containsExactly("again");
     }
 
+    @Test
+    void anOldTombstoneExpiresUnlessAnotherGraphHasContinuedItsHistory() throws Exception {
+        GraphIndex index = new PostgresIndex(system);
+        List<Life> readers = new ArrayList<>();
+        for (String graph : List.of("old", "continued")) {
+            Tombstone last = failed(graph).tombstone(Optional.empty());
+            prune(index, new Tombstone(last.graph(), last.event(), last.name(), true));
+            readers.add(new Life(
+                    database,
+                    last.history(),
+                    "next",
+                    following(last.history(), last.event().record().place())));
+        }
+        readers.get(1).write(SUBMITTED).join();
+        begin("graph|begun").write(SUBMITTED).join();
+        change("UPDATE %s.event_journal SET write_timestamp = 9");
+
+        Results.await(index.expireTombstones(9));
+        assertThat(lastEvent(index, "old")).isEqualTo(3);
+        Results.await(index.expireTombstones(10));
+
+        assertThat(List.of("old", "continued", "begun"))
+                .map(graph -> lastEvent(index, graph))
+                .containsExactly(0L, 4L, 1L);
+        assertThatThrownBy(() -> readers.get(0).write(SUBMITTED).join()).hasCauseInstanceOf(LostEndException.class);
+    }
+
     private Life failed(String graph) {
         Life life = begin(GraphHistories.idOf(graph));
         life.write(SUBMITTED).join();
