@@ -10,22 +10,22 @@ import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoredName;
 import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The journal of a running coordinator, page by page; see {@link ClusterAdmin#journal}. One thread. */
+/** The journal of a running coordinator, page by page; see {@link ClusterAdmin#journal}. */
 final class RemoteJournal implements JournalStore {
 
     private static final int FIRST_COUNT = 16;
 
     private final AdminChannel channel;
-    private final Map<String, Long> ends = new HashMap<>();
+    private final Map<String, Long> ends = new ConcurrentHashMap<>();
     private @Nullable Set<String> ids;
 
     RemoteJournal(AdminChannel channel) {
@@ -53,9 +53,14 @@ final class RemoteJournal implements JournalStore {
 
     @Override
     public long highestSequenceNumber(String persistenceId) {
-        return ends.computeIfAbsent(
-                persistenceId, id -> channel.ask(AdminReply.End.class, asker -> new AdminCommand.GetEnd(id, asker))
-                        .number());
+        // The map must not be locked during a request.
+        Long end = ends.get(persistenceId);
+        if (end == null) {
+            end = channel.ask(AdminReply.End.class, asker -> new AdminCommand.GetEnd(persistenceId, asker))
+                    .number();
+            ends.put(persistenceId, end);
+        }
+        return end;
     }
 
     @Override
@@ -84,6 +89,11 @@ final class RemoteJournal implements JournalStore {
             page.forEach(consumer);
             page = namesBehind(page.get(page.size() - 1).key());
         }
+    }
+
+    @Override
+    public boolean isThreadSafe() {
+        return true;
     }
 
     @Override

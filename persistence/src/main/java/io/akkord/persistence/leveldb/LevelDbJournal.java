@@ -194,9 +194,11 @@ public final class LevelDbJournal extends AsyncWriteJournal {
     /** The result has the reason if the write is rejected, and then nothing of it is stored. */
     private Future<Optional<Exception>> enqueue(AtomicWrite write) {
         List<byte[]> stored = new ArrayList<>();
+        // The events of a commit share their time, by which a backup cuts a history.
+        long now = System.currentTimeMillis();
         try {
             LevelDbScan.requireNoTag(write.persistenceId());
-            CollectionConverters.asJava(write.payload()).forEach(event -> stored.add(bytes(event)));
+            CollectionConverters.asJava(write.payload()).forEach(event -> stored.add(bytes(event, now)));
         } catch (Exception e) {
             return Future.successful(Optional.of(e));
         }
@@ -212,7 +214,7 @@ public final class LevelDbJournal extends AsyncWriteJournal {
         return last.written().future();
     }
 
-    private byte[] bytes(PersistentRepr given) {
+    private byte[] bytes(PersistentRepr given, long now) {
         if (given.payload() instanceof Tagged && !hasWarnedOfTags) {
             hasWarnedOfTags = true;
             LoggerFactory.getLogger(LevelDbJournal.class)
@@ -222,7 +224,6 @@ public final class LevelDbJournal extends AsyncWriteJournal {
                             given.persistenceId());
         }
         PersistentRepr event = given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given;
-        long now = System.currentTimeMillis();
         return StoredMessages.bytes(event, now)
                 .orElseGet(
                         () -> serialization.serialize(event.withTimestamp(now)).get());

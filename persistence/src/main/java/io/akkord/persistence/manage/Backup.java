@@ -23,7 +23,6 @@ import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.outbox.OutboxBackup;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
-import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.verify.BackupManifest;
 import java.io.IOException;
@@ -44,19 +43,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Copies the journal of a running cluster, with its stored results, sent code and stream state, into a directory that a coordinator can start from.
  *
- * <p>Each history is copied up to one of its commits, so it is what a crash at that moment would have left. Histories do not depend
- * on each other's state, but may name graphs that began meanwhile, as a schedule names its runs: the ids are listed a second time. The
- * catalogue is made from the copies, so that it agrees with them. The rounds of a stream do depend on each other, and
- * {@link StreamCopy} copies them together. The directory gets its name when it is whole. One thread.
+ * <p>{@link HistoryDownloads} copies the histories up to one moment, so they are what a crash would have left. The catalogue is made
+ * from the copies, so that it agrees with them. The rounds of a stream also depend on its state files, and {@link StreamCopy} copies
+ * them together. The directory gets its name when it is whole. One thread.
  */
 public final class Backup {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** How often a later moment is tried if a graph has outrun the copy. */
+    private static final int MOST_ATTEMPTS = 4;
 
     /** Streams the stored result of a task to a reader that returns its CRC32C; empty if it is not there intact. */
     public interface ResultSource {
@@ -75,6 +77,7 @@ public final class Backup {
      * @param brokenStreams for each stream that cannot continue from the backup, the reason
      * @param programs the number of programs whose sent code was copied
      * @param missingCode the graphs whose sent code is left out, for people
+     * @param unaligned histories that were not copied up to the same moment as the others
      */
     public record Report(
             int graphs,
@@ -87,17 +90,16 @@ public final class Backup {
             long stateBytes,
             Map<String, String> brokenStreams,
             int programs,
-            List<String> missingCode) {}
+            List<String> missingCode,
+            List<String> unaligned) {}
 
     private final Path directory;
-    private final Optional<ResultSource> source;
     private final BackupSource cluster;
     private final Set<String> seenStreams = new HashSet<>();
     private final Map<String, String> brokenStreams = new LinkedHashMap<>();
-    private final CheckpointStore checkpoints;
     private final StoreLocation store;
     private final CodeCopies code;
-    private final Set<String> seen = new HashSet<>(Set.of(CatalogueHistory.ID));
+    private final HistoryDownloads downloads;
     private final Map<String, ChainPosition> ends = new LinkedHashMap<>();
     private final List<CatalogueEvent.GraphOpened> open = new ArrayList<>();
     private final List<CatalogueEvent.GraphClosed> closed = new ArrayList<>();
@@ -109,14 +111,14 @@ public final class Backup {
     private long events;
     private long results;
     private long stateBytes;
+    private long streamMillis;
 
     private Backup(Path directory, Optional<ResultSource> source, BackupSource cluster) {
         this.cluster = cluster;
         this.directory = directory;
-        this.source = source;
         this.store = StoreLocation.of(directory.resolve("checkpoints"));
-        this.checkpoints = new CheckpointStore(store);
         this.code = new CodeCopies(cluster, store);
+        this.downloads = new HistoryDownloads(spools(), source, new CheckpointStore(store), code);
     }
 
     /**
@@ -170,8 +172,10 @@ public final class Backup {
             code.add(program.getValue(), program.getKey());
         }
         try (LevelDbRewriter.NewJournal target = new LevelDbRewriter.NewJournal(copy)) {
-            copyNew(journal, target);
-            copyRest(journal, target, patience);
+            download(journal, target, patience);
+            for (HistoryDownload download : downloads.all()) {
+                add(download, target);
+            }
             copyNames(journal.get(), target, copy);
             closed.sort(Comparator.comparingLong(CatalogueEvent.GraphClosed::wallMillis));
             CatalogueHistory catalogue =
@@ -195,7 +199,8 @@ public final class Backup {
                 stateBytes,
                 brokenStreams,
                 code.programs(),
-                code.lacking());
+                code.lacking(),
+                List.copyOf(downloads.unaligned()));
     }
 
     private void writeManifest() throws IOException {
@@ -235,21 +240,30 @@ public final class Backup {
         return directory.resolve("histories");
     }
 
-    /** Copies the graphs that have begun meanwhile, and those that could not be read. */
-    private void copyRest(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target, Duration patience)
+    /** Tries until the copies are of one moment, and waits for the graphs and streams that cannot be read. */
+    private void download(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target, Duration patience)
             throws IOException {
+        advance(journal, target);
         long began = System.nanoTime();
-        while (true) {
+        int attempts = 0;
+        for (boolean isFirst = true; ; isFirst = false) {
             boolean isLast = System.nanoTime() - began >= patience.toNanos();
             try {
-                copyNew(journal, target);
-                if (isLast || (unread.isEmpty() && unreadStreams.isEmpty())) {
-                    return;
+                if (!isFirst) {
+                    advance(journal, target);
+                }
+                copyStreams(journal, target);
+                try (GraphJournal histories = journal.get()) {
+                    downloads.align(histories, idsBesideStreams(histories), streamMillis);
+                }
+                if (isLast || (!downloads.hasFailures() && unreadStreams.isEmpty())) {
+                    if (downloads.unaligned().isEmpty() || ++attempts == MOST_ATTEMPTS) {
+                        return;
+                    }
+                    continue;
                 }
             } catch (AkkordException unlisted) {
-                if (isLast
-                        || unlisted instanceof ClusterUnavailableException
-                        || unlisted instanceof CheckpointException) {
+                if (isLast || isFatal(unlisted)) {
                     throw unlisted;
                 }
             }
@@ -262,31 +276,48 @@ public final class Backup {
         }
     }
 
-    private void copyNew(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
+    /** Streams come first, so that the graphs which they have started or signalled are not behind them. */
+    private void advance(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
+        copyStreams(journal, target);
         try (GraphJournal histories = journal.get()) {
-            Set<String> ids = histories.persistenceIds();
-            // A graph that was deleted after a failed try is not missing from the backup.
-            unread.keySet().retainAll(ids);
-            seenStreams.removeAll(unreadStreams);
-            brokenStreams.keySet().removeAll(unreadStreams);
-            unreadStreams.clear();
-            for (String id : ids) {
-                Optional<String> stream = Optional.of(id)
-                        .filter(GraphHistories::isGraph)
-                        .map(GraphHistories::keyOf)
-                        .flatMap(StandingGraphs::streamOf);
-                if (stream.isEmpty() && !seen.contains(id)) {
-                    new Copying(histories, id, target).run();
-                } else if (stream.isPresent() && seenStreams.add(stream.get())) {
-                    StreamCopy.Outcome copy = copyStream(stream.get(), journal);
-                    for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
-                        new Copying(histories, round.getKey(), target).add(round.getValue(), Optional.empty());
-                    }
-                    copy.flaw().ifPresent(flaw -> brokenStreams.put(stream.get(), flaw));
-                    stateBytes += copy.stateBytes();
+            downloads.advance(histories, idsBesideStreams(histories));
+        }
+    }
+
+    private void copyStreams(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
+        List<String> streams;
+        try (GraphJournal histories = journal.get()) {
+            streams = histories.persistenceIds().stream()
+                    .flatMap(id -> streamOf(id).stream())
+                    .toList();
+        }
+        seenStreams.removeAll(unreadStreams);
+        brokenStreams.keySet().removeAll(unreadStreams);
+        unreadStreams.clear();
+        for (String stream : streams) {
+            if (seenStreams.add(stream)) {
+                StreamCopy.Outcome copy = copyStream(stream, journal);
+                for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
+                    add(round.getKey(), round.getValue(), target);
+                    streamMillis = Math.max(streamMillis, round.getValue().lastMillis());
                 }
+                copy.flaw().ifPresent(flaw -> brokenStreams.put(stream, flaw));
+                stateBytes += copy.stateBytes();
             }
         }
+    }
+
+    private static Set<String> idsBesideStreams(GraphJournal histories) {
+        return histories.persistenceIds().stream()
+                .filter(id -> !id.equals(CatalogueHistory.ID) && streamOf(id).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static Optional<String> streamOf(String id) {
+        return Optional.of(id)
+                .filter(GraphHistories::isGraph)
+                .map(GraphHistories::keyOf)
+                .flatMap(StandingGraphs::streamOf);
     }
 
     private StreamCopy.Outcome copyStream(String stream, Supplier<GraphJournal> journal) throws IOException {
@@ -300,92 +331,58 @@ public final class Backup {
 
     /** Describes the failure to copy one graph or stream. A failure of the whole cluster or of the target is rethrown. */
     private static String reasonToLeaveOut(RuntimeException failure) {
-        if (failure instanceof ClusterUnavailableException
-                || failure instanceof UncheckedIOException
-                || failure instanceof CheckpointException
-                || Thread.currentThread().isInterrupted()) {
+        if (isFatal(failure)) {
             throw failure;
         }
         return failure instanceof AkkordException ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
-    /** One history and its stored results. */
-    private final class Copying {
-        final GraphJournal histories;
-        final String id;
-        final LevelDbRewriter.NewJournal target;
-        final ResultCopies copies;
-        boolean hasMissed;
+    static boolean isFatal(RuntimeException failure) {
+        return failure instanceof ClusterUnavailableException
+                || failure instanceof UncheckedIOException
+                || failure instanceof CheckpointException
+                || Thread.currentThread().isInterrupted();
+    }
 
-        Copying(GraphJournal histories, String id, LevelDbRewriter.NewJournal target) {
-            this.histories = histories;
-            this.id = id;
-            this.target = target;
-            this.copies = new ResultCopies(id, checkpoints);
+    private void add(HistoryDownload download, LevelDbRewriter.NewJournal target) throws IOException {
+        String id = download.id;
+        try {
+            add(id, download.history().orElseThrow(() -> download.failure().orElseThrow()), target);
+            download.lacking().forEach(task -> missing.add("task " + task + " of graph " + GraphHistories.graphOf(id)));
+        } catch (RuntimeException e) {
+            unread.put(id, reasonToLeaveOut(e));
         }
+        if (!ends.containsKey(id)) {
+            downloads.deleteResults(download);
+        }
+    }
 
-        /** A history that cannot be copied is tried again with the next listing. */
-        void run() {
-            try {
-                histories.readAgainIfChanged(id, this::copy);
-                unread.remove(id);
-            } catch (RuntimeException e) {
-                unread.put(id, reasonToLeaveOut(e));
+    private void add(String id, HistoryCopy history, LevelDbRewriter.NewJournal target) throws IOException {
+        if (history.damage().isPresent()) {
+            damaged.add(history.damage().get());
+        } else if (!history.isEmpty()) {
+            for (String program : history.programs()) {
+                code.add(GraphHistories.graphOf(id), program);
             }
+            target.add(id, history.events());
+            note(id, history);
         }
+    }
 
-        private void copy() {
-            try {
-                add(HistoryCopy.of(histories, id, spools().resolve("history")), source);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        void add(HistoryCopy history, Optional<ResultSource> stored) throws IOException {
-            if (history.damage().isPresent()) {
-                seen.add(id);
-                damaged.add(history.damage().get());
-            } else if (!history.isEmpty()) {
-                stored.ifPresent(from -> copyResults(from, history));
-                for (String program : history.programs()) {
-                    code.add(graph(), program);
-                }
-                target.add(id, history.events());
-                note(history);
-            }
-        }
-
-        /** A result goes when its graph ends or is deleted: one counts as missing if a later reading still names it. */
-        private void copyResults(ResultSource from, HistoryCopy history) {
-            List<Integer> lacking = copies.fetch(from, history);
-            if (!lacking.isEmpty() && !hasMissed) {
-                hasMissed = true;
-                throw new HistoryChangedException(id, history.end().number());
-            }
-            lacking.forEach(task -> missing.add("task " + task + " of graph " + graph()));
-        }
-
-        private GraphId graph() {
-            return GraphHistories.graphOf(id);
-        }
-
-        /** A scattered value counts as used now: when it was is not in its history. */
-        private void note(HistoryCopy history) {
-            seen.add(id);
-            ends.put(id, history.end());
-            events += history.events().size();
-            results += history.stored().size();
-            if (GraphHistories.isGraph(id)) {
-                String graph = graph().value();
-                history.outcome()
-                        .ifPresentOrElse(
-                                end -> closed.add(new CatalogueEvent.GraphClosed(
-                                        graph,
-                                        end.outcome().name(),
-                                        StandingGraphs.isScattered(graph) ? nowMillis : end.wallMillis())),
-                                () -> open.add(new CatalogueEvent.GraphOpened(graph, nowMillis)));
-            }
+    /** A scattered value counts as used now: when it was is not in its history. */
+    private void note(String id, HistoryCopy history) {
+        ends.put(id, history.end());
+        events += history.events().size();
+        results += history.stored().size();
+        if (GraphHistories.isGraph(id)) {
+            String graph = GraphHistories.graphOf(id).value();
+            history.outcome()
+                    .ifPresentOrElse(
+                            end -> closed.add(new CatalogueEvent.GraphClosed(
+                                    graph,
+                                    end.outcome().name(),
+                                    StandingGraphs.isScattered(graph) ? nowMillis : end.wallMillis())),
+                            () -> open.add(new CatalogueEvent.GraphOpened(graph, nowMillis)));
         }
     }
 }

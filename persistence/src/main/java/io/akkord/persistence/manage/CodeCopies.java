@@ -18,6 +18,7 @@ final class CodeCopies {
     private final SupportFiles target;
     private final CodeFiles copies;
     private final Set<String> fetched = new HashSet<>();
+    private final Set<String> whole = new HashSet<>();
     private final Set<String> programs = new HashSet<>();
     private final List<String> lacking = new ArrayList<>();
 
@@ -27,24 +28,33 @@ final class CodeCopies {
         this.copies = new CodeFiles(checkpoints);
     }
 
+    /** Fetches the files of a program, unless that was done before. */
+    void fetch(String program) throws IOException {
+        if (!whole.contains(program)) {
+            fetchFile(program);
+            for (String file : copies.of(program)) {
+                fetchFile(file);
+            }
+            whole.add(program);
+        }
+    }
+
     void add(GraphId graph, String program) throws IOException {
         fetch(program);
-        for (String file : copies.of(program)) {
-            fetch(file);
-        }
         copies.problem(program)
                 .ifPresentOrElse(
                         problem -> lacking.add("graph " + graph + ": " + problem), () -> programs.add(program));
     }
 
-    private void fetch(String hash) throws IOException {
-        if (fetched.add(hash)) {
+    private void fetchFile(String hash) throws IOException {
+        if (!fetched.contains(hash)) {
             try {
                 SupportFiles.Parts parts = offset -> cluster.codePart(hash, offset);
                 target.write(CodeFiles.pathOf(hash), parts::writeTo);
             } catch (NoSuchFileException | CodeFiles.WrongHashException notIntact) {
                 // The check of the copies names the file.
             }
+            fetched.add(hash);
         }
     }
 

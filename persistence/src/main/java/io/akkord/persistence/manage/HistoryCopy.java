@@ -35,6 +35,9 @@ import java.util.function.Consumer;
  * @param outcome how the graph has ended, if it has
  * @param stored task numbers and CRC32C of the stored results that it names
  * @param programs the hashes of the sent code that it may still run
+ * @param first the number of the first event that the journal still has, or 0
+ * @param lastMillis when the last of the events was written, or 0
+ * @param isCut whether the journal has later events
  */
 record HistoryCopy(
         Series<JournalEntry> events,
@@ -43,14 +46,24 @@ record HistoryCopy(
         boolean isEmpty,
         Optional<GraphEvent.GraphCompleted> outcome,
         Map<Integer, Integer> stored,
-        List<String> programs) {
+        List<String> programs,
+        long first,
+        long lastMillis,
+        boolean isCut) {
 
     static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
+        return until(Long.MAX_VALUE, histories, id, spool);
+    }
+
+    /** Leaves out the commits that were written after a time. */
+    static HistoryCopy until(long millis, GraphJournal histories, String id, Path spool) throws IOException {
         Reading reading = new Reading(id);
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(spool)))) {
             histories.forEachStored(id, entry -> {
-                write(out, entry);
-                reading.take(entry);
+                if (reading.admits(entry, millis)) {
+                    write(out, entry);
+                    reading.take(entry);
+                }
             });
         }
         int count = reading.count;
@@ -69,11 +82,15 @@ record HistoryCopy(
         return new HistoryCopy(
                 events,
                 reading.verifier.head(),
-                reading.verifier.end(histories.highestSequenceNumber(id)),
+                reading.verifier.end(
+                        reading.isCut ? reading.verifier.head().number() : histories.highestSequenceNumber(id)),
                 events.size() == 0 || reading.isPruned,
                 reading.outcome,
                 reading.ledger.digests(),
-                GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of());
+                GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of(),
+                reading.first,
+                reading.lastMillis,
+                reading.isCut);
     }
 
     private static final class Reading {
@@ -83,13 +100,23 @@ record HistoryCopy(
         Optional<GraphEvent.GraphCompleted> outcome = Optional.empty();
         boolean isPruned;
         int count;
+        long first;
+        long lastMillis;
+        boolean isCut;
 
         Reading(String id) {
             this.verifier = new HistoryVerifier<>(id, JournalCheck.schemaOf(id), null);
         }
 
+        boolean admits(JournalEntry entry, long untilMillis) {
+            first = first == 0 ? entry.sequenceNumber() : first;
+            isCut |= entry.wallMillis() > untilMillis;
+            return !isCut;
+        }
+
         void take(JournalEntry entry) {
             count++;
+            lastMillis = Math.max(lastMillis, entry.wallMillis());
             if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
                 ledger.apply(event);
                 code.apply(event);

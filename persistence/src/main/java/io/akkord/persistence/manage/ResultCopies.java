@@ -29,23 +29,28 @@ final class ResultCopies {
 
     /** Copies the results that a history names, and returns the tasks whose results the source does not have intact. */
     List<Integer> fetch(Backup.ResultSource from, HistoryCopy events) {
+        events.stored().forEach((task, digest) -> fetch(from, task, digest));
+        return lacking(events);
+    }
+
+    /** Returns the tasks whose results a history names, but which were not copied. */
+    List<Integer> lacking(HistoryCopy events) {
         return events.stored().entrySet().stream()
-                .filter(result -> !fetch(from, result.getKey(), result.getValue()))
+                .filter(result -> !result.getValue().equals(copied.get(result.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private boolean fetch(Backup.ResultSource from, int task, Integer digest) {
+    private void fetch(Backup.ResultSource from, int task, Integer digest) {
         if (!digest.equals(copied.get(task))) {
             GraphId graph = GraphHistories.graphOf(history);
             try {
                 from.read(graph, task, (in, size) -> store(from, task, digest, in, size))
                         .ifPresent(stored -> copied.put(task, stored));
             } catch (MismatchException e) {
-                return false;
+                // The result counts as lacking.
             }
         }
-        return digest.equals(copied.get(task));
     }
 
     /** The copy becomes visible only if it has the digest. If a bucket repeats the upload, the source is read again. */

@@ -238,6 +238,11 @@ public final class GraphJournal implements AutoCloseable {
         store.forEach(persistenceId, consumer);
     }
 
+    /** Whether several threads may call {@link #forEachStored} and {@link #readAgainIfChanged} for different histories. */
+    public boolean isThreadSafe() {
+        return store.isThreadSafe();
+    }
+
     @Override
     public void close() {
         store.close();

@@ -73,6 +73,11 @@ public interface JournalStore extends AutoCloseable {
         return ClusterVersion.OLDEST;
     }
 
+    /** Whether several threads may read different histories at once. */
+    default boolean isThreadSafe() {
+        return false;
+    }
+
     @Override
     void close();
 }

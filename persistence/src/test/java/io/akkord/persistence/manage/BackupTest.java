@@ -1,6 +1,7 @@
 package io.akkord.persistence.manage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -10,11 +11,13 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.checkpoint.CodeFiles;
@@ -42,7 +45,6 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +52,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a running coordinator may do to a backup, played by a store. */
 class BackupTest {
@@ -67,6 +75,8 @@ class BackupTest {
 
     private final Map<String, List<JournalEntry>> histories = new TreeMap<>();
     private final MovingStream stream = new MovingStream();
+    private final AtomicInteger clock = new AtomicInteger();
+    private boolean isConcurrent;
     private Runnable afterEachEvent = () -> {};
 
     private final class Store implements JournalStore {
@@ -74,6 +84,7 @@ class BackupTest {
         public void forEachName(Consumer<StoredName> consumer) {}
 
         private final Set<String> ids = Set.copyOf(histories.keySet());
+        private final Map<String, Integer> ends = new ConcurrentHashMap<>();
 
         @Override
         public Set<String> persistenceIds() {
@@ -82,17 +93,35 @@ class BackupTest {
 
         @Override
         public long highestSequenceNumber(String id) {
-            return histories.get(id).size();
+            return ends.computeIfAbsent(
+                    id, first -> histories.getOrDefault(id, List.of()).size());
         }
 
         @Override
         public void forEach(String id, Consumer<JournalEntry> consumer) {
-            histories.get(id).forEach(consumer.andThen(entry -> afterEachEvent.run()));
+            histories.getOrDefault(id, List.of()).stream()
+                    .limit(highestSequenceNumber(id))
+                    .forEach(consumer.andThen(entry -> afterEachEvent.run()));
+        }
+
+        @Override
+        public void refresh(String id) {
+            ends.remove(id);
         }
 
         @Override
         public Optional<String> logDamage() {
             return Optional.empty();
+        }
+
+        @Override
+        public boolean isThreadSafe() {
+            return isConcurrent;
+        }
+
+        @Override
+        public int clusterVersion() {
+            return ClusterFeature.COMMIT_TIMES.version();
         }
 
         @Override
@@ -226,7 +255,8 @@ class BackupTest {
         });
 
         assertThat(report)
-                .isEqualTo(new Backup.Report(1, 1, 1, 0, List.of(), Map.of(), List.of(), 0, Map.of(), 0, List.of()));
+                .isEqualTo(new Backup.Report(
+                        1, 1, 1, 0, List.of(), Map.of(), List.of(), 0, Map.of(), 0, List.of(), List.of()));
         assertThat(copied()).containsExactlyInAnyOrder("graph|new", "catalogue");
     }
 
@@ -288,7 +318,7 @@ class BackupTest {
     void aGraphThatTheCoordinatorCannotServeIsTriedAgainAndIsNotCalledDamaged() {
         write("never", BEGUN, stored(0), ENDED);
         write("later", BEGUN, stored(0), ENDED);
-        Set<GraphId> asked = new HashSet<>();
+        Set<GraphId> asked = ConcurrentHashMap.newKeySet();
 
         Backup.Report report = take((graph, task, reader) -> {
             if (asked.add(graph) || graph.value().equals("never")) {
@@ -316,19 +346,122 @@ class BackupTest {
     }
 
     @Test
+    void graphsAreCopiedAtTheSameTime() {
+        isConcurrent = true;
+        List.of("a", "b").forEach(graph -> write(graph, BEGUN, stored(0), ENDED));
+        Phaser both = new Phaser(2);
+
+        Backup.Report report = take((graph, task, reader) -> {
+            assertThatNoException()
+                    .isThrownBy(() -> both.awaitAdvanceInterruptibly(both.arrive(), 1, TimeUnit.MINUTES));
+            return give(VALUE, reader);
+        });
+
+        assertThat(report.results()).isEqualTo(2);
+    }
+
+    /** Whenever an event is read, three graphs take turns to record one that follows from the last. */
+    private void recordInTurns(int turns) {
+        List<String> graphs = List.of("b", "c", "a");
+        Map<String, List<GraphEvent>> events = new TreeMap<>();
+        Random random = new Random(turns);
+        Runnable turn = () -> {
+            for (int steps = random.nextInt(4); steps >= 0 && clock.get() < turns; steps--) {
+                String graph = graphs.get(clock.get() % graphs.size());
+                List<GraphEvent> own = events.computeIfAbsent(graph, first -> new ArrayList<>());
+                own.add(own.isEmpty() ? BEGUN : stored(own.size()));
+                List<JournalEntry> former = histories.getOrDefault("graph|" + graph, List.of());
+                write(graph, own.toArray(GraphEvent[]::new));
+                List<JournalEntry> entries = new ArrayList<>(former);
+                entries.add(JournalEntry.of(
+                        own.size(),
+                        histories.get("graph|" + graph).get(former.size()).record(),
+                        clock.incrementAndGet()));
+                histories.put("graph|" + graph, entries);
+            }
+        };
+        turn.run();
+        afterEachEvent = turn;
+    }
+
+    private List<Long> copiedTimes() {
+        List<Long> times = new ArrayList<>();
+        try (GraphJournal journal = GraphJournal.open(directory.resolve("backup/journal"))) {
+            List.of("a", "b", "c")
+                    .forEach(graph -> journal.forEachStored("graph|" + graph, each -> times.add(each.wallMillis())));
+        }
+        return times.stream().sorted().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 50, 200, 500})
+    void noCopyHasAnEventWhoseCauseInAnotherGraphIsMissing(int turns) {
+        recordInTurns(turns);
+
+        Backup.Report report = take((graph, task, reader) -> give(VALUE, reader));
+
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(copiedTimes())
+                .isEqualTo(LongStream.rangeClosed(1, report.events()).boxed().toList());
+        assertThat(damage()).isEmpty();
+    }
+
+    @Test
+    void aGraphThatHasDeletedAResultOfTheChosenMomentMovesTheBackupToALaterOne() {
+        write("a", BEGUN);
+        write("b", BEGUN, stored(0));
+        Backup.Report report = take((graph, task, reader) -> {
+            if (graph.value().equals("a")) {
+                return Optional.empty();
+            }
+            write(
+                    "a",
+                    BEGUN,
+                    stored(0),
+                    new GraphEvent.ResultsMissing(ToWorker.FROM_CHECKPOINT, new int[1], new int[1]));
+            write("c", BEGUN);
+            postpone("a", 5);
+            postpone("c", 4);
+            return give(VALUE, reader);
+        });
+
+        assertThat(report.missing()).isEmpty();
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(copiedTimes()).containsExactly(1L, 1L, 1L, 1L, 4L, 5L);
+    }
+
+    /** Changes the time of a graph's last event. */
+    private void postpone(String graph, long millis) {
+        List<JournalEntry> entries = histories.get("graph|" + graph);
+        entries.add(JournalEntry.of(
+                entries.size(), entries.remove(entries.size() - 1).record(), millis));
+    }
+
+    @Test
+    void graphsThatAlwaysOutrunTheCopyAreNamed() {
+        write("brief-0", BEGUN);
+        afterEachEvent = () -> {
+            histories.remove("graph|brief-" + clock.get());
+            write("brief-" + clock.incrementAndGet(), BEGUN);
+        };
+
+        assertThat(take(stream).unaligned()).isNotEmpty().allMatch(id -> id.startsWith("graph|brief-"));
+    }
+
+    @Test
     void aPatientBackupOutlastsAnOutageThatAlsoFailsAListing() {
         write("g", BEGUN, stored(0), ENDED);
         AtomicInteger listings = new AtomicInteger();
 
         Backup.Report report = Backup.take(
                 () -> {
-                    if (listings.incrementAndGet() == 2) {
+                    if (listings.incrementAndGet() == 3) {
                         throw new AkkordException("the database is away");
                     }
                     return GraphJournal.of(new Store());
                 },
                 Optional.of((graph, task, reader) -> {
-                    if (listings.get() == 1) {
+                    if (listings.get() <= 2) {
                         throw new AkkordException("timed out");
                     }
                     return give(VALUE, reader);

@@ -62,6 +62,7 @@ public enum ClusterFeature {
     TYPE_CODECS(4, "codecs, serializers and the values of libraries"),
     STREAM_OUTBOX(4, "streams that store their output"),
     IMAGE_VALUES(4, "images as values, and images with 16 bits"),
+    COMMIT_TIMES(4, "one time for all events of a commit"),
     ;
 
     private final int version;

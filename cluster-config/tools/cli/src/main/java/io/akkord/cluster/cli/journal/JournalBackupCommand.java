@@ -97,6 +97,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                 .put("brokenStreams", report.brokenStreams().keySet())
                 .put("missing", report.missing())
                 .put("unread", report.unread().keySet())
+                .put("unaligned", report.unaligned())
                 .put(
                         "damaged",
                         report.damaged().stream().map(Damage::persistenceId).toList());
@@ -123,6 +124,14 @@ final class JournalBackupCommand implements Callable<Integer> {
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
         report.unread()
                 .forEach((id, why) -> terminal.error("left out of the backup: " + id + " could not be copied: " + why));
+        if (!report.unaligned().isEmpty()) {
+            terminal.say(
+                    "warning: " + HumanFormat.count(report.unaligned().size(), "graph") + " could not be copied up to"
+                            + " the same moment as the others, starting with "
+                            + report.unaligned().get(0)
+                            + ". If graphs signal or start each other, a restore may lack what they sent during the backup;"
+                            + " take another one, if possible while the cluster is less busy");
+        }
         if (!report.missing().isEmpty()) {
             terminal.error(HumanFormat.count(report.missing().size(), "stored result is", "stored results are")
                     + " left out because the coordinator has no intact copy, starting with the result of "
