@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.akkord</groupId>
     <artifactId>akkord-system-tests</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
 
   <artifactId>akkord-system-tests-clusters</artifactId>
