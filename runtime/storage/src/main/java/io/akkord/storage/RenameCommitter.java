@@ -190,9 +190,8 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
                 store.rename(fresh, target);
                 return;
             } catch (IOException e) {
-                boolean wasInTheWay = isAway && removeEmptyTarget();
-                // A write that began between the two renames may have moved the target back.
-                boolean wasUndone = (!putBack() || wasInTheWay) && isAway && exists(target) && exists(fresh);
+                // A write that began between the two renames has moved the target back, or created it anew.
+                boolean wasUndone = !putBack(isAway) && isAway && exists(target) && exists(fresh);
                 if (!wasUndone || swaps == MOST_SWAPS) {
                     throw e;
                 }
@@ -227,17 +226,18 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
     }
 
     /**
-     * Returns whether the target was away. Waits for a local file system that has stopped working, as other stores do, because
+     * Returns whether the target was missing. Waits for a local file system that has stopped working, as other stores do, because
      * other programs would miss the target.
      */
-    private boolean putBack() throws IOException {
+    private boolean putBack(boolean wasJustMoved) throws IOException {
         return PUTTING_BACK.get(target, () -> {
             try {
+                boolean wasInTheWay = wasJustMoved && removeEmptyTarget();
                 boolean isAway = exists(old()) && !exists(target);
                 if (isAway) {
                     store.rename(old(), target);
                 }
-                return isAway;
+                return isAway && !wasInTheWay;
             } catch (FileSystemException e) {
                 // The subclasses are definite answers, such as a missing permission.
                 throw target.isLocal() && e.getClass() == FileSystemException.class
