@@ -1065,6 +1065,8 @@
             <configuration>
               <!-- The compiler checks comments, by Error Prone. -->
               <doclint>none</doclint>
+              <!-- Otherwise the automatic name of a jar makes it a module that reads only java.base. -->
+              <legacyMode>true</legacyMode>
               <quiet>true</quiet>
               <!-- This list defines the API. The Javadoc shows nothing else, and ReleasedTest reads the list from here. -->
               <sourceFileIncludes>
