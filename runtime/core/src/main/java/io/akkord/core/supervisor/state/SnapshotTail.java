@@ -116,7 +116,7 @@ final class SnapshotTail {
         if (version >= 6) {
             truth.life = in.fixedLong();
         }
-        for (int n = version >= 7 && !in.atEnd() ? in.unsignedInt() : 0; n > 0; n--) {
+        for (int n = version >= 6 && !in.atEnd() ? in.unsignedInt() : 0; n > 0; n--) {
             truth.haltedLate.put((int) in.signed(), in.unsignedInt());
         }
         if (version >= SnapshotCodec.WITH_WAITS) {

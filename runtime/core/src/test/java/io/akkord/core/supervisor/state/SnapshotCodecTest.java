@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.akkord.api.internal.ClusterFeature;
@@ -99,6 +100,16 @@ class SnapshotCodecTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GraphState.fromSnapshot(snapshot))
                 .withMessageContaining("cluster version 2");
+    }
+
+    @Test
+    void theOldestFormatThatIsWrittenKeepsTheTasksThatWereHaltedLate() {
+        GraphTruth truth = new GraphTruth();
+        truth.haltedLate.put(0, 8);
+        byte[] snapshot = truth.toSnapshot();
+
+        assertThat(snapshot[0]).isEqualTo((byte) 6);
+        assertThat(GraphState.fromSnapshot(snapshot).toSnapshot()).isEqualTo(snapshot);
     }
 
     @Test
