@@ -79,7 +79,10 @@ final class Backups {
         Path backup = directory.resolve("backup-" + taken);
         analyst.backUp(backup);
         try {
-            site.run(List.of("journal", "verify", "--directory", backup.toString()));
+            site.run(List.of("journal", "verify", "--directory", backup.toString()))
+                    .lines()
+                    .filter(line -> line.startsWith("WARNING"))
+                    .forEach(findings::warn);
         } catch (AkkordException damaged) {
             findings.addWrong(List.of("a backup was reported as complete, but " + damaged.getMessage()));
         }

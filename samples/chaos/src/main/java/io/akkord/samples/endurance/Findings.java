@@ -36,6 +36,11 @@ final class Findings {
         }
     }
 
+    /** Logs what the product has reported and is no violation. */
+    void warn(String warning) {
+        log.say(warning);
+    }
+
     /** No program of the run has a fault, so a failed graph is a wrong outcome. */
     void addFailedGraphs(Session session) {
         addWrong(Results.await(session.graphs(GraphFilter.ALL.withStates(GraphStatus.State.FAILED))).stream()

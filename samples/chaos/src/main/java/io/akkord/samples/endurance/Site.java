@@ -82,11 +82,11 @@ final class Site implements AutoCloseable {
     }
 
     /**
-     * Runs an {@code akkord} command in a process of its own.
+     * Runs an {@code akkord} command in a process of its own, and returns its output.
      *
      * @throws AkkordException with the command's output, if it fails
      */
-    void run(List<String> arguments) throws IOException, InterruptedException {
+    String run(List<String> arguments) throws IOException, InterruptedException {
         Path output = Files.createTempFile(directory, "command-", ".log");
         ProcessBuilder command = JavaCommand.of(Stream.concat(Stream.of(Main.class.getName()), arguments.stream())
                         .toArray(String[]::new))
@@ -96,11 +96,13 @@ final class Site implements AutoCloseable {
         Process process = command.start();
         try {
             boolean hasEnded = process.waitFor(COMMAND_MINUTES, TimeUnit.MINUTES);
+            String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
             if (!hasEnded || process.exitValue() != 0) {
                 throw new AkkordException("akkord " + String.join(" ", arguments)
                         + (hasEnded ? " failed with exit code " + process.exitValue() : " did not end") + ": "
-                        + new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip());
+                        + text);
             }
+            return text;
         } finally {
             process.destroyForcibly();
             Files.delete(output);
