@@ -34,7 +34,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,13 +71,13 @@ public final class Backup {
      * @param unfinished those of the graphs that go on after a restore
      * @param results stored results that the copies name
      * @param damaged histories that are left out
-     * @param unread for each other history that is left out, why it could not be copied
+     * @param unread for each other history that is left out or may lack its latest events, the reason
      * @param missing stored results that are left out, for people
      * @param stateBytes the size of the streams' state files
      * @param brokenStreams for each stream that cannot continue from the backup, the reason
      * @param programs the number of programs whose sent code was copied
      * @param missingCode the graphs whose sent code is left out, for people
-     * @param unaligned histories that were not copied up to the same moment as the others
+     * @param unaligned histories and streams that were not copied up to the same moment as the others
      */
     public record Report(
             int graphs,
@@ -95,7 +95,8 @@ public final class Backup {
 
     private final Path directory;
     private final BackupSource cluster;
-    private final Set<String> seenStreams = new HashSet<>();
+    private final Map<String, StreamCopy> streams = new TreeMap<>();
+    private final Set<String> unaligned = new TreeSet<>();
     private final Map<String, String> brokenStreams = new LinkedHashMap<>();
     private final StoreLocation store;
     private final CodeCopies code;
@@ -105,13 +106,11 @@ public final class Backup {
     private final List<CatalogueEvent.GraphClosed> closed = new ArrayList<>();
     private final List<Damage> damaged = new ArrayList<>();
     private final Map<String, String> unread = new LinkedHashMap<>();
-    private final Set<String> unreadStreams = new HashSet<>();
     private final List<String> missing = new ArrayList<>();
     private final long nowMillis = System.currentTimeMillis();
     private long events;
     private long results;
     private long stateBytes;
-    private long streamMillis;
 
     private Backup(Path directory, Optional<ResultSource> source, BackupSource cluster) {
         this.cluster = cluster;
@@ -172,7 +171,10 @@ public final class Backup {
             code.add(program.getValue(), program.getKey());
         }
         try (LevelDbRewriter.NewJournal target = new LevelDbRewriter.NewJournal(copy)) {
-            download(journal, target, patience);
+            download(journal, patience);
+            for (Map.Entry<String, StreamCopy> stream : streams.entrySet()) {
+                add(stream.getKey(), stream.getValue(), target);
+            }
             for (HistoryDownload download : downloads.all()) {
                 add(download, target);
             }
@@ -200,13 +202,13 @@ public final class Backup {
                 brokenStreams,
                 code.programs(),
                 code.lacking(),
-                List.copyOf(downloads.unaligned()));
+                List.copyOf(unaligned));
     }
 
     private void writeManifest() throws IOException {
         StateFiles state = new StateFiles(store);
         Map<String, Long> checksums = new TreeMap<>();
-        for (String stream : seenStreams) {
+        for (String stream : streams.keySet()) {
             for (String file : state.of(stream)) {
                 checksums.put(file, new SupportFiles(store).checksum(StateFiles.pathOf(file)));
                 if (state.isDamaged(file)) {
@@ -216,18 +218,25 @@ public final class Backup {
         }
         List<String> flaws = new ArrayList<>();
         damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
-        unread.forEach((id, why) -> flaws.add("the history " + id + " was left out: " + why));
+        unread.forEach((id, why) -> flaws.add("the history " + id + " could not be copied: " + why));
         brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is incomplete: " + flaw));
         long journal = BackupManifest.digest(
                 ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
-        new BackupManifest(journal, checksums, flaws).writeBeside(directory.resolve("journal"));
+        new BackupManifest(journal, checksums, flaws, List.copyOf(unaligned)).writeBeside(directory.resolve("journal"));
     }
 
-    /** After the histories, because a graph gets the record of its name before it loses its history. */
-    private static void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy)
-            throws IOException {
+    /**
+     * Comes after the histories, because a graph gets the record of its name before it loses its history. The name of a graph that
+     * ended after the backup's moment is left out, because it would prevent work from being repeated that the backup lacks.
+     */
+    private void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy) throws IOException {
         try (GraphJournal histories = opened) {
-            boolean hasNames = target.addNames(histories::forEachName) > 0;
+            boolean hasNames = target.addNames(names -> histories.forEachName(name -> {
+                        if (downloads.keeps(name)) {
+                            names.accept(name);
+                        }
+                    }))
+                    > 0;
             // A backup that is taken before an upgrade is finished must still open with the older release.
             int version = Math.max(histories.clusterVersion(), hasNames ? ClusterFeature.KEPT_NAMES.version() : 0);
             if (version > ClusterVersion.OLDEST) {
@@ -241,23 +250,21 @@ public final class Backup {
     }
 
     /** Tries until the copies are of one moment, and waits for the graphs and streams that cannot be read. */
-    private void download(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target, Duration patience)
-            throws IOException {
-        advance(journal, target);
+    private void download(Supplier<GraphJournal> journal, Duration patience) throws IOException {
+        advance(journal);
         long began = System.nanoTime();
         int attempts = 0;
         for (boolean isFirst = true; ; isFirst = false) {
             boolean isLast = System.nanoTime() - began >= patience.toNanos();
             try {
                 if (!isFirst) {
-                    advance(journal, target);
+                    advance(journal);
                 }
-                copyStreams(journal, target);
-                try (GraphJournal histories = journal.get()) {
-                    downloads.align(histories, idsBesideStreams(histories), streamMillis);
-                }
-                if (isLast || (!downloads.hasFailures() && unreadStreams.isEmpty())) {
-                    if (downloads.unaligned().isEmpty() || ++attempts == MOST_ATTEMPTS) {
+                align(journal);
+                if (isLast
+                        || (!downloads.hasFailures()
+                                && streams.values().stream().noneMatch(StreamCopy::isUnread))) {
+                    if (unaligned.isEmpty() || ++attempts == MOST_ATTEMPTS) {
                         return;
                     }
                     continue;
@@ -277,34 +284,54 @@ public final class Backup {
     }
 
     /** Streams come first, so that the graphs which they have started or signalled are not behind them. */
-    private void advance(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
-        copyStreams(journal, target);
+    private void advance(Supplier<GraphJournal> journal) throws IOException {
+        copyStreams(journal);
         try (GraphJournal histories = journal.get()) {
             downloads.advance(histories, idsBesideStreams(histories));
         }
     }
 
-    private void copyStreams(Supplier<GraphJournal> journal, LevelDbRewriter.NewJournal target) throws IOException {
-        List<String> streams;
+    /** The moment is fixed before the listing, so the listing shows every graph and stream that the moment must include. */
+    private void align(Supplier<GraphJournal> journal) throws IOException {
+        copyStreams(journal);
+        long earliestMillis = streams.values().stream()
+                .flatMap(stream -> stream.histories().values().stream())
+                .mapToLong(HistoryCopy::lastMillis)
+                .reduce(0, Math::max);
         try (GraphJournal histories = journal.get()) {
-            streams = histories.persistenceIds().stream()
-                    .flatMap(id -> streamOf(id).stream())
-                    .toList();
+            downloads.chooseMoment(histories, earliestMillis);
         }
-        seenStreams.removeAll(unreadStreams);
-        brokenStreams.keySet().removeAll(unreadStreams);
-        unreadStreams.clear();
-        for (String stream : streams) {
-            if (seenStreams.add(stream)) {
-                StreamCopy.Outcome copy = copyStream(stream, journal);
-                for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
-                    add(round.getKey(), round.getValue(), target);
-                    streamMillis = Math.max(streamMillis, round.getValue().lastMillis());
+        unaligned.clear();
+        try (GraphJournal histories = journal.get()) {
+            for (String stream : streamsIn(histories)) {
+                StreamCopy copy = streams.get(stream);
+                if (copy == null || copy.isOutdated()) {
+                    unaligned.add("stream " + stream);
                 }
-                copy.flaw().ifPresent(flaw -> brokenStreams.put(stream, flaw));
-                stateBytes += copy.stateBytes();
             }
+            downloads.align(histories, idsBesideStreams(histories));
         }
+        unaligned.addAll(downloads.unaligned());
+    }
+
+    private void copyStreams(Supplier<GraphJournal> journal) throws IOException {
+        Set<String> names;
+        try (GraphJournal histories = journal.get()) {
+            names = streamsIn(histories);
+        }
+        for (String name : names) {
+            Path spools = spools().resolve("stream-" + streams.size());
+            streams.computeIfAbsent(
+                            name, first -> new StreamCopy(name, cluster, directory.resolve("checkpoints"), spools))
+                    .update(journal, code);
+        }
+    }
+
+    /** Includes the streams that were deleted after they were copied. */
+    private Set<String> streamsIn(GraphJournal histories) {
+        Set<String> names = new TreeSet<>(streams.keySet());
+        histories.persistenceIds().forEach(id -> streamOf(id).ifPresent(names::add));
+        return names;
     }
 
     private static Set<String> idsBesideStreams(GraphJournal histories) {
@@ -320,17 +347,8 @@ public final class Backup {
                 .flatMap(StandingGraphs::streamOf);
     }
 
-    private StreamCopy.Outcome copyStream(String stream, Supplier<GraphJournal> journal) throws IOException {
-        try {
-            return new StreamCopy(stream, cluster, directory.resolve("checkpoints"), spools()).take(journal);
-        } catch (RuntimeException e) {
-            unreadStreams.add(stream);
-            return new StreamCopy.Outcome(Map.of(), 0, Optional.of("it is left out: " + reasonToLeaveOut(e)));
-        }
-    }
-
     /** Describes the failure to copy one graph or stream. A failure of the whole cluster or of the target is rethrown. */
-    private static String reasonToLeaveOut(RuntimeException failure) {
+    static String reasonToLeaveOut(RuntimeException failure) {
         if (isFatal(failure)) {
             throw failure;
         }
@@ -344,11 +362,21 @@ public final class Backup {
                 || Thread.currentThread().isInterrupted();
     }
 
+    private void add(String stream, StreamCopy copy, LevelDbRewriter.NewJournal target) throws IOException {
+        for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
+            add(round.getKey(), round.getValue(), target);
+        }
+        copy.flaw().ifPresent(flaw -> brokenStreams.put(stream, flaw));
+        stateBytes += copy.stateBytes();
+    }
+
     private void add(HistoryDownload download, LevelDbRewriter.NewJournal target) throws IOException {
         String id = download.id;
         try {
             add(id, download.history().orElseThrow(() -> download.failure().orElseThrow()), target);
             download.lacking().forEach(task -> missing.add("task " + task + " of graph " + GraphHistories.graphOf(id)));
+            download.failure()
+                    .ifPresent(e -> unread.put(id, "the backup has only an earlier copy: " + reasonToLeaveOut(e)));
         } catch (RuntimeException e) {
             unread.put(id, reasonToLeaveOut(e));
         }

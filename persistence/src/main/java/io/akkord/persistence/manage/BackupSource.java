@@ -20,6 +20,13 @@ public interface BackupSource extends Backup.ResultSource {
      */
     long stateBytes(List<GraphStatus> rounds);
 
+    /**
+     * Returns a text that stays the same while the stream merely runs on, and changes when it stops, starts or gets another program.
+     *
+     * @throws io.akkord.api.GraphNotFoundException if one of the rounds was deleted meanwhile
+     */
+    String revision(List<GraphStatus> rounds);
+
     /** See {@link io.akkord.execution.checkpoint.StateFiles#of}. */
     List<String> stateFiles(String stream);
 

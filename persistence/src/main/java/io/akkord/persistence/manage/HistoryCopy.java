@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,8 @@ import java.util.function.Consumer;
  * @param stored task numbers and CRC32C of the stored results that it names
  * @param programs the hashes of the sent code that it may still run
  * @param first the number of the first event that the journal still has, or 0
- * @param lastMillis when the last of the events was written, or 0
+ * @param lastMillis the latest credible time of the events, or 0
+ * @param hasCredibleEnd whether the time of the last event is credible
  * @param isCut whether the journal has later events
  */
 record HistoryCopy(
@@ -49,7 +51,15 @@ record HistoryCopy(
         List<String> programs,
         long first,
         long lastMillis,
+        boolean hasCredibleEnd,
         boolean isCut) {
+
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
+
+    /** Returns 0 for a time in the future. It comes from a wrong clock, and as the moment of a backup it would cut nothing. */
+    static long credible(long millis) {
+        return millis > System.currentTimeMillis() + CLOCK_TOLERANCE.toMillis() ? 0 : millis;
+    }
 
     static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
         return until(Long.MAX_VALUE, histories, id, spool);
@@ -90,6 +100,7 @@ record HistoryCopy(
                 GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of(),
                 reading.first,
                 reading.lastMillis,
+                reading.hasCredibleEnd,
                 reading.isCut);
     }
 
@@ -102,6 +113,7 @@ record HistoryCopy(
         int count;
         long first;
         long lastMillis;
+        boolean hasCredibleEnd = true;
         boolean isCut;
 
         Reading(String id) {
@@ -110,13 +122,15 @@ record HistoryCopy(
 
         boolean admits(JournalEntry entry, long untilMillis) {
             first = first == 0 ? entry.sequenceNumber() : first;
-            isCut |= entry.wallMillis() > untilMillis;
+            isCut |= credible(entry.wallMillis()) > untilMillis;
             return !isCut;
         }
 
         void take(JournalEntry entry) {
             count++;
-            lastMillis = Math.max(lastMillis, entry.wallMillis());
+            long millis = credible(entry.wallMillis());
+            lastMillis = Math.max(lastMillis, millis);
+            hasCredibleEnd = millis == entry.wallMillis();
             if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
                 ledger.apply(event);
                 code.apply(event);

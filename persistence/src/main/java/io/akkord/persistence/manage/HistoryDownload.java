@@ -105,6 +105,11 @@ final class HistoryDownload {
         return history == null ? 0 : history.lastMillis();
     }
 
+    /** Whether the last update has found new events, and their times do not tell on which side of the moment they are. */
+    boolean hasChangedAtUnknownTime() {
+        return hasChanged && history != null && !history.hasCredibleEnd();
+    }
+
     /** Whether the graph may have sent something that this copy does not show. */
     boolean isUnfinished() {
         return history == null

@@ -4,6 +4,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.StoredName;
 import io.akkord.storage.store.Concurrently;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class HistoryDownloads {
     private final Map<String, HistoryDownload> downloads = new TreeMap<>();
     private final Set<String> unaligned = new TreeSet<>();
     private int begun;
+    private long moment;
 
     HistoryDownloads(Path spools, Optional<Backup.ResultSource> results, CheckpointStore checkpoints, CodeCopies code) {
         this.spools = spools;
@@ -49,10 +51,17 @@ final class HistoryDownloads {
         update(journal, active, HistoryDownload.NO_LIMIT);
     }
 
-    /** Brings all copies to the time of the latest one, or to a later time. Those that are likeliest to move on come first. */
-    void align(GraphJournal journal, Set<String> ids, long earliestMillis) throws IOException {
+    /** Chooses a moment that includes all copies, the ends of the graphs of which only the name is left, and a further time. */
+    void chooseMoment(GraphJournal journal, long millis) {
+        moment = downloads.values().stream()
+                .mapToLong(HistoryDownload::lastMillis)
+                .reduce(Math.max(moment, millis), Math::max);
+        journal.forEachName(name -> moment = Math.max(moment, HistoryCopy.credible(name.endedMillis())));
+    }
+
+    /** Brings all copies to the chosen moment. Those that are likeliest to move on come first. */
+    void align(GraphJournal journal, Set<String> ids) throws IOException {
         List<HistoryDownload> all = new ArrayList<>(list(ids));
-        long moment = all.stream().mapToLong(HistoryDownload::lastMillis).reduce(earliestMillis, Math::max);
         all.sort(Comparator.comparing((HistoryDownload each) -> each.history().isPresent())
                 .thenComparing(each -> !each.isUnfinished())
                 .thenComparingLong(each -> -each.lastMillis()));
@@ -62,6 +71,7 @@ final class HistoryDownloads {
                 ClusterFeature.COMMIT_TIMES.isIn(journal.clusterVersion()) ? moment : HistoryDownload.NO_LIMIT);
         for (HistoryDownload each : all) {
             if (each.lastMillis() > moment
+                    || each.hasChangedAtUnknownTime()
                     || (each.failure().isPresent() && each.history().isPresent())) {
                 unaligned.add(each.id);
             }
@@ -132,6 +142,12 @@ final class HistoryDownloads {
         if (results.isPresent() && GraphHistories.isGraph(download.id)) {
             checkpoints.delete(GraphHistories.graphOf(download.id));
         }
+    }
+
+    /** Whether a name belongs in the backup: its graph had ended by the moment, or is lost to it anyway. */
+    boolean keeps(StoredName name) {
+        return HistoryCopy.credible(name.endedMillis()) <= moment
+                || unaligned.contains(GraphHistories.idOfKey(name.key()));
     }
 
     boolean hasFailures() {

@@ -29,17 +29,17 @@ import java.util.stream.Collectors;
 final class StreamCopy {
     private static final int MOST_TRIES = 30;
 
-    /** @param flaw why the stream cannot continue from these histories, if it cannot */
-    record Outcome(Map<String, HistoryCopy> histories, long stateBytes, Optional<String> flaw) {}
-
     private final String stream;
     private final BackupSource cluster;
     private final StateMirror state;
     private final CheckpointStore results;
     private final Path spools;
     private final Map<String, HistoryCopy> histories = new LinkedHashMap<>();
+    private Optional<String> revision = Optional.empty();
+    private Optional<String> flaw = Optional.empty();
+    private boolean isUnread = true;
 
-    /** @param spools a folder for the histories, which they are read from until the next stream is copied */
+    /** @param spools the prefix of the files for its histories */
     StreamCopy(String stream, BackupSource cluster, Path checkpoints, Path spools) {
         this.stream = stream;
         this.cluster = cluster;
@@ -48,30 +48,89 @@ final class StreamCopy {
         this.spools = spools;
     }
 
-    Outcome take(Supplier<GraphJournal> journal) throws IOException {
-        Optional<String> flawBefore = Optional.empty();
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
-            Optional<Outcome> outcome = tryOnce(journal);
-            if (outcome.isPresent()) {
-                // A flaw that comes from a deletion in progress does not appear twice.
-                if (outcome.get().flaw().isEmpty() || outcome.get().flaw().equals(flawBefore)) {
-                    return outcome.get();
-                }
-                flawBefore = outcome.get().flaw();
-            }
-            histories.keySet().forEach(id -> results.delete(GraphHistories.graphOf(id)));
-            histories.clear();
+    /** Copies the stream and its code, unless there is a copy that is not outdated. */
+    void update(Supplier<GraphJournal> journal, CodeCopies code) throws IOException {
+        if (!isUnread && !isOutdated()) {
+            return;
         }
-        state.update(Set.of());
-        return new Outcome(
-                Map.of(),
-                0,
-                Optional.of(
-                        "it is left out, because it changes faster than it can be copied; pause it for the backup"));
+        try {
+            take(journal);
+            for (HistoryCopy round : histories.values()) {
+                for (String program : round.programs()) {
+                    code.fetch(program);
+                }
+            }
+            isUnread = false;
+        } catch (RuntimeException e) {
+            flaw = Optional.of("it is left out: " + Backup.reasonToLeaveOut(e));
+            isUnread = true;
+            discardRounds();
+        }
     }
 
-    /** Returns nothing if the stream has moved on too early. */
-    private Optional<Outcome> tryOnce(Supplier<GraphJournal> source) throws IOException {
+    /**
+     * Whether the stream may have stopped, started or changed its program since it was copied. A workflow that has caused or
+     * awaited that would not do so again after a restore.
+     */
+    boolean isOutdated() {
+        for (int tries = 1; revision.isPresent(); tries++) {
+            try {
+                return !revision.get().equals(cluster.revision(neededRounds()));
+            } catch (RuntimeException e) {
+                if (Backup.isFatal(e)) {
+                    throw e;
+                }
+                if (!(e instanceof GraphNotFoundException) || tries == MOST_TRIES) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether the last update could not read it. */
+    boolean isUnread() {
+        return isUnread;
+    }
+
+    Map<String, HistoryCopy> histories() {
+        return histories;
+    }
+
+    long stateBytes() {
+        return state.bytes();
+    }
+
+    /** Returns why the stream cannot continue from this copy, if it cannot. */
+    Optional<String> flaw() {
+        return flaw;
+    }
+
+    private void take(Supplier<GraphJournal> journal) throws IOException {
+        Optional<String> flawBefore = Optional.empty();
+        for (int tries = 0; tries < MOST_TRIES; tries++) {
+            discardRounds();
+            if (tryOnce(journal)) {
+                // A flaw that comes from a deletion in progress does not appear twice.
+                if (flaw.isEmpty() || flaw.equals(flawBefore)) {
+                    return;
+                }
+                flawBefore = flaw;
+            }
+        }
+        discardRounds();
+        state.update(Set.of());
+        flaw = Optional.of("it is left out, because it changes faster than it can be copied; pause it for the backup");
+    }
+
+    private void discardRounds() {
+        histories.keySet().forEach(id -> results.delete(GraphHistories.graphOf(id)));
+        histories.clear();
+        revision = Optional.empty();
+    }
+
+    /** Returns false if the stream has moved on too early. */
+    private boolean tryOnce(Supplier<GraphJournal> source) throws IOException {
         try (GraphJournal journal = source.get()) {
             List<GraphStatus> rounds = neededRounds();
             List<String> filesBefore = cluster.stateFiles(stream);
@@ -79,24 +138,25 @@ final class StreamCopy {
             rounds.forEach(round -> journal.highestSequenceNumber(GraphHistories.idOf(round.id())));
             Set<String> files = Set.copyOf(cluster.stateFiles(stream));
             if (!files.containsAll(filesBefore) || !whichHaveEnded(rounds).equals(whichHaveEnded(neededRounds()))) {
-                return Optional.empty();
+                return false;
             }
             long neededBytes = cluster.stateBytes(rounds);
+            revision = Optional.of(cluster.revision(rounds));
             List<String> flaws = new ArrayList<>();
             for (GraphStatus round : rounds) {
                 copy(journal, round.id()).ifPresent(flaws::add);
             }
             if (!state.update(rounds.isEmpty() ? Set.of() : files)) {
-                return Optional.empty();
+                return false;
             }
             if (state.bytes() < neededBytes) {
                 flaws.add(
                         "the coordinator does not have all files of its state; check that all nodes share akkord.storage.checkpoints");
             }
-            return Optional.of(
-                    new Outcome(histories, state.bytes(), flaws.stream().findFirst()));
+            flaw = flaws.stream().findFirst();
+            return true;
         } catch (HistoryChangedException | GraphNotFoundException deleted) {
-            return Optional.empty();
+            return false;
         }
     }
 
@@ -115,7 +175,8 @@ final class StreamCopy {
     /** Returns what is wrong with the copy of the round. */
     private Optional<String> copy(GraphJournal journal, GraphId round) throws IOException {
         String id = GraphHistories.idOf(round);
-        HistoryCopy history = HistoryCopy.of(journal, id, spools.resolve("round-" + histories.size()));
+        HistoryCopy history =
+                HistoryCopy.of(journal, id, spools.resolveSibling(spools.getFileName() + "." + histories.size()));
         histories.put(id, history);
         if (history.damage().isPresent() || history.isEmpty()) {
             return Optional.of("the history of " + round + " cannot be read");

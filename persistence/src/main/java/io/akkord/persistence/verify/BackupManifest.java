@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * @param journal the {@link #digest} of the histories
  * @param stateFiles the CRC32C of each state file of the streams
  * @param flaws the histories and streams that could not be copied, for people
+ * @param unaligned those that are of another moment than the rest
  */
-public record BackupManifest(long journal, Map<String, Long> stateFiles, List<String> flaws) {
+public record BackupManifest(long journal, Map<String, Long> stateFiles, List<String> flaws, List<String> unaligned) {
 
     private static final String FILE = "backup-manifest";
 
@@ -51,6 +52,7 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
         List<String> lines = new ArrayList<>(List.of("journal " + journal));
         stateFiles.forEach((file, checksum) -> lines.add("state " + file + " " + checksum));
         flaws.forEach(flaw -> lines.add("flaw " + flaw.replaceAll("\\R", " ")));
+        unaligned.forEach(id -> lines.add("unaligned " + id.replaceAll("\\R", " ")));
         lines.add("end " + digest(lines));
         DurableFiles.write(directory.resolveSibling(FILE), file -> Channels.newOutputStream(file)
                 .write(bytes(lines)));
@@ -68,7 +70,7 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
                 .toList();
         int last = lines.size() - 1;
         if (last < 1 || !lines.get(last).equals("end " + digest(lines.subList(0, last)))) {
-            return Optional.of(new BackupManifest(journal, Map.of(), List.of(file + " is damaged")));
+            return Optional.of(new BackupManifest(journal, Map.of(), List.of(file + " is damaged"), List.of()));
         }
         Map<String, Long> files = new TreeMap<>();
         behind("state ", lines)
@@ -76,7 +78,10 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
                 .forEach(words -> files.put(words[0], Long.valueOf(words[1])));
         return lines.get(0).equals("journal " + journal)
                 ? Optional.of(new BackupManifest(
-                        journal, files, behind("flaw ", lines).toList()))
+                        journal,
+                        files,
+                        behind("flaw ", lines).toList(),
+                        behind("unaligned ", lines).toList()))
                 : Optional.empty();
     }
 

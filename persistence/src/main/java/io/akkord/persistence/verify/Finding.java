@@ -3,6 +3,7 @@ package io.akkord.persistence.verify;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.leveldb.file.FileDamage;
 import io.akkord.persistence.leveldb.file.FilePosition;
+import java.util.List;
 import java.util.Optional;
 
 /** One thing that was checked, and how it is. */
@@ -14,6 +15,8 @@ public sealed interface Finding {
         WHOLE,
         /** Bytes are not intact, and nothing that counts is missing: a torn record at the end of a log, for example. */
         HARMLESS,
+        /** Intact, but the operator should know more before relying on it. */
+        WARNING,
         /** Not to be relied on. */
         DAMAGED
     }
@@ -69,6 +72,20 @@ public sealed interface Finding {
         @Override
         public Verdict verdict() {
             return problem.isEmpty() ? Verdict.WHOLE : Verdict.DAMAGED;
+        }
+    }
+
+    /** Some graphs or streams of a backup are of another moment than the rest. */
+    record Unaligned(List<String> names) implements Finding {
+        @Override
+        public Verdict verdict() {
+            return Verdict.WARNING;
+        }
+
+        public String message() {
+            return names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
+                    + " could not be copied up to the same moment as the rest of the backup, so a restore may lack what"
+                    + " graphs did to other graphs or to streams meanwhile; prefer another backup";
         }
     }
 

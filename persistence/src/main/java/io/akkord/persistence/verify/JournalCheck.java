@@ -205,6 +205,9 @@ public final class JournalCheck {
                 manifest.map(BackupManifest::flaws)
                         .orElse(List.of())
                         .forEach(flaw -> findings.accept(new Finding.Support("backup", backup, Optional.of(flaw))));
+                manifest.map(BackupManifest::unaligned)
+                        .filter(names -> !names.isEmpty())
+                        .ifPresent(names -> findings.accept(new Finding.Unaligned(names)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the manifest of the backup beside " + journal + " cannot be read", e);

@@ -58,6 +58,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,11 +70,13 @@ class BackupTest {
     private static final GraphEvent BEGUN = new GraphEvent.EpochStarted(1, "here", 1);
     private static final GraphEvent ENDED = new GraphEvent.GraphCompleted(GraphStatus.State.COMPLETED, "", 2);
     private static final byte[] VALUE = {1, 2, 3};
+    private static final long FAR_AHEAD = Long.MAX_VALUE / 2;
 
     @TempDir
     Path directory;
 
     private final Map<String, List<JournalEntry>> histories = new TreeMap<>();
+    private final List<StoredName> names = new ArrayList<>();
     private final MovingStream stream = new MovingStream();
     private final AtomicInteger clock = new AtomicInteger();
     private boolean isConcurrent;
@@ -81,7 +84,9 @@ class BackupTest {
 
     private final class Store implements JournalStore {
         @Override
-        public void forEachName(Consumer<StoredName> consumer) {}
+        public void forEachName(Consumer<StoredName> consumer) {
+            List.copyOf(names).forEach(consumer);
+        }
 
         private final Set<String> ids = Set.copyOf(histories.keySet());
         private final Map<String, Integer> ends = new ConcurrentHashMap<>();
@@ -133,6 +138,7 @@ class BackupTest {
         final byte[] content = new byte[2 * StateFiles.PART_BYTES];
         int round = 1;
         int movesLeft;
+        int takeovers;
 
         void move() {
             try {
@@ -158,7 +164,9 @@ class BackupTest {
 
         @Override
         public List<GraphStatus> rounds(String name) {
-            return List.of(status(round - 1, GraphStatus.State.COMPLETED), status(round, GraphStatus.State.RUNNING));
+            return !histories.containsKey("graph|" + id(round))
+                    ? List.of()
+                    : List.of(status(round - 1, GraphStatus.State.COMPLETED), status(round, GraphStatus.State.RUNNING));
         }
 
         GraphStatus status(int number, GraphStatus.State state) {
@@ -167,7 +175,12 @@ class BackupTest {
 
         @Override
         public long stateBytes(List<GraphStatus> rounds) {
-            return content.length;
+            return rounds.isEmpty() ? 0 : content.length;
+        }
+
+        @Override
+        public String revision(List<GraphStatus> rounds) {
+            return rounds.size() + " " + takeovers;
         }
 
         @Override
@@ -302,7 +315,7 @@ class BackupTest {
         assertThat(report.unread()).containsOnlyKeys("graph|bad");
         assertThat(report.brokenStreams()).containsOnlyKeys("s");
         assertThat(copied()).containsExactlyInAnyOrder("graph|whole", "catalogue");
-        assertThat(damage()).anyMatch(problem -> problem.contains("graph|bad was left out"));
+        assertThat(damage()).anyMatch(problem -> problem.contains("graph|bad could not be copied"));
 
         List<Finding> findings = new ArrayList<>();
         new StoreCheck(StoreLocation.of(directory.resolve("backup/checkpoints")), bytes -> null)
@@ -446,6 +459,130 @@ class BackupTest {
         };
 
         assertThat(take(stream).unaligned()).isNotEmpty().allMatch(id -> id.startsWith("graph|brief-"));
+    }
+
+    @Test
+    void verificationRepeatsWhichGraphsAreOfAnotherMoment() {
+        write("brief-0", BEGUN);
+        afterEachEvent = () -> {
+            histories.remove("graph|brief-" + clock.get());
+            write("brief-" + clock.incrementAndGet(), BEGUN);
+        };
+
+        Backup.Report report = take(stream);
+
+        assertThat(findings()).contains(new Finding.Unaligned(report.unaligned()));
+        assertThat(damage()).isEmpty();
+    }
+
+    @Test
+    void anEventFromAClockThatWasFarAheadDoesNotBecomeTheMoment() {
+        write("future", BEGUN, ENDED);
+        postpone("future", FAR_AHEAD);
+        recordInTurns(500);
+
+        Backup.Report report = take((graph, task, reader) -> give(VALUE, reader));
+
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(report.graphs() - report.unfinished()).isOne();
+        assertThat(copiedTimes())
+                .isEqualTo(
+                        LongStream.rangeClosed(1, report.events() - 2).boxed().toList());
+    }
+
+    @Test
+    void aGraphThatKeepsRecordingWithAClockFarAheadIsNamed() {
+        List<GraphEvent> events = new ArrayList<>(List.of(BEGUN));
+        afterEachEvent = () -> {
+            events.add(new GraphEvent.EpochStarted(events.size() + 1, "here", 1));
+            write("g", events.toArray(GraphEvent[]::new));
+            postpone("g", FAR_AHEAD);
+        };
+        afterEachEvent.run();
+
+        assertThat(take(stream).unaligned()).containsExactly("graph|g");
+    }
+
+    @Test
+    void theNameOfAGraphThatEndedAfterTheMomentIsNotReserved() {
+        write("g", BEGUN);
+        names.add(new StoredName("pruned-before", 7, VALUE));
+        names.add(new StoredName("from-a-wrong-clock", FAR_AHEAD, VALUE));
+        afterEachEvent = () -> write("new", BEGUN, stored(0));
+
+        take((graph, task, reader) -> {
+            names.add(new StoredName("pruned-meanwhile", 8, VALUE));
+            return give(VALUE, reader);
+        });
+
+        List<String> kept = new ArrayList<>();
+        try (GraphJournal journal = GraphJournal.open(directory.resolve("backup/journal"))) {
+            journal.forEachName(name -> kept.add(name.key()));
+        }
+        assertThat(kept).containsExactlyInAnyOrder("pruned-before", "from-a-wrong-clock");
+    }
+
+    @Test
+    void aGraphThatCannotBeReadAfterItsFirstCopyKeepsThatCopyAndMakesTheBackupIncomplete() {
+        write("g", BEGUN);
+        afterEachEvent = () -> write("g", BEGUN, stored(0));
+
+        Backup.Report report = take((graph, task, reader) -> {
+            throw new AkkordException("timed out");
+        });
+
+        assertThat(report.unread()).containsOnlyKeys("graph|g");
+        assertThat(copied()).contains("graph|g");
+        assertThat(damage()).singleElement().asString().contains("earlier copy", "timed out");
+    }
+
+    /** Acts on the stream while a workflow's result is copied, which is after the stream's first copy. */
+    private Backup.Report takeWhile(Runnable workflow) {
+        stream.move();
+        write("workflow", BEGUN, stored(0));
+        return take((graph, task, reader) -> {
+            workflow.run();
+            return give(VALUE, reader);
+        });
+    }
+
+    @Test
+    void aStreamThatIsDeployedAfterItsCopyIsCopiedAgain() {
+        Backup.Report report = takeWhile(() -> {
+            stream.takeovers++;
+            stream.move();
+        });
+
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(report.stateBytes()).isEqualTo(stream.content.length);
+        assertThat(copied())
+                .containsExactlyInAnyOrder(
+                        "graph|" + stream.id(2), "graph|" + stream.id(3), "graph|workflow", "catalogue");
+        assertThat(directory.resolve("backup/checkpoints").toFile().list())
+                .containsExactlyInAnyOrder(".state", stream.id(2), "workflow");
+        assertThat(damage()).isEmpty();
+    }
+
+    @Test
+    void aStreamThatMerelyRunsOnIsCopiedOnce() {
+        assertThat(takeWhile(stream::move).unaligned()).isEmpty();
+        assertThat(copied()).contains("graph|" + stream.id(1)).doesNotContain("graph|" + stream.id(3));
+    }
+
+    @Test
+    void aStreamThatIsDeletedAfterItsCopyDoesNotReturnWithTheBackup() {
+        Backup.Report report = takeWhile(() -> histories.keySet().removeIf(id -> id.contains("stream")));
+
+        assertThat(report.brokenStreams()).isEmpty();
+        assertThat(report.stateBytes()).isZero();
+        assertThat(copied()).containsExactlyInAnyOrder("graph|workflow", "catalogue");
+    }
+
+    @Test
+    void aStreamThatIsDeployedDuringEveryCopyIsNamed() {
+        afterEachEvent = () -> stream.takeovers++;
+
+        assertThat(takeWhile(() -> {}).unaligned()).containsExactly("stream s");
     }
 
     @Test
@@ -606,18 +743,20 @@ class BackupTest {
     }
 
     private List<String> damage() {
-        List<String> problems = new ArrayList<>();
+        return findings().stream()
+                .flatMap(each -> each instanceof Finding.Support support ? support.problem().stream() : Stream.empty())
+                .toList();
+    }
+
+    private List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
         Path backup = directory.resolve("backup");
         JournalCheck.run(
                 backup.resolve("journal"),
                 backup.resolve("snapshots"),
                 StoreLocation.of(backup.resolve("checkpoints")),
                 id -> true,
-                finding -> {
-                    if (finding instanceof Finding.Support support) {
-                        support.problem().ifPresent(problems::add);
-                    }
-                });
-        return problems;
+                findings::add);
+        return findings;
     }
 }

@@ -6,6 +6,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Session;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,13 +16,15 @@ import java.util.Optional;
  * @param waitsFor the sources, sinks and lookup tables that are not available, or the empty string
  * @param held the number of records that wait for the watermark
  * @param heldBy the split that holds them back
+ * @param takeover changes whenever the stream is started, resumed or rewound, and is empty if that is not known
  */
-public record StreamDetails(long stateBytes, long losses, String waitsFor, long held, Optional<String> heldBy) {
+public record StreamDetails(
+        long stateBytes, long losses, String waitsFor, long held, Optional<String> heldBy, String takeover) {
 
     /** The name of that output. */
     public static final String OUTPUT = "details";
 
-    public static final StreamDetails NONE = new StreamDetails(0, 0, "", 0, Optional.empty());
+    public static final StreamDetails NONE = new StreamDetails(0, 0, "", 0, Optional.empty(), "");
 
     /** Those of the last completed round. */
     public static StreamDetails of(Session session, List<GraphStatus> rounds) {
@@ -49,7 +52,8 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor, long 
                 number(output, "losses"),
                 String.valueOf(output.get("waitsFor")),
                 number(output, "held"),
-                Optional.ofNullable(output.get("heldBy")).map(String::valueOf).filter(split -> !split.isEmpty()));
+                Optional.ofNullable(output.get("heldBy")).map(String::valueOf).filter(split -> !split.isEmpty()),
+                Objects.toString(output.get("takeover"), ""));
     }
 
     private static long number(Map<?, ?> output, String name) {
@@ -67,7 +71,9 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor, long 
                 "held",
                 held,
                 "heldBy",
-                heldBy.orElse(""));
+                heldBy.orElse(""),
+                "takeover",
+                takeover);
     }
 
     public Optional<String> message() {

@@ -3,6 +3,7 @@ package io.akkord.stream.round;
 import io.akkord.api.Graph;
 import io.akkord.api.Operation4;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
@@ -15,13 +16,16 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The last task of a round. It submits the next round, and deletes the graphs and files that are no longer needed.
  *
  * @param cleaned a hash of the snapshots at the last clean-up. Files only become garbage when these change
+ * @param takeover see {@link RoundGraph#takeover}; it is empty below cluster version 4
  */
-public record RoundEnd(String stream, long number, Cadence cadence, RoundStart start, int cleaned)
+public record RoundEnd(
+        String stream, long number, Cadence cadence, RoundStart start, int cleaned, @Added Optional<Long> takeover)
         implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
 
     /** Returns whether another round follows. If its name is taken, a program has taken the stream over. */
@@ -59,6 +63,7 @@ public record RoundEnd(String stream, long number, Cadence cadence, RoundStart s
         return new RoundGraph(
                         series,
                         number + 1,
+                        takeover.orElse(0L),
                         hasCaughtUp ? job.withSettings(job.settings().acceptingOnce(false)) : job)
                 .following(
                         checkpoint,

@@ -82,9 +82,9 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
      * Computes the other figures, and tells the sources how far the stream has come.
      *
      * @param tables the names of the stream's lookup tables
-     * @param job is empty below cluster version 4
+     * @param job is empty below cluster version 4, as is the number of the {@linkplain RoundGraph#takeover takeover}
      */
-    public record Details(List<String> tables, @Added Optional<Job> job)
+    public record Details(List<String> tables, @Added Optional<Job> job, @Added Optional<Long> takeover)
             implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
         @Override
         public Map<String, Object> apply(Checkpoint checkpoint, Offsets offsets) {
@@ -114,7 +114,9 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
                             checkpoint.receipt().counts().losses(),
                             String.join("; ", waits),
                             held,
-                            holder.map(Holder::split))
+                            holder.map(Holder::split),
+                            takeover.map(round -> checkpoint.life().mark() + "/" + round)
+                                    .orElse(""))
                     .toOutput();
         }
 

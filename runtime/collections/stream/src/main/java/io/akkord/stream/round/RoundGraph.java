@@ -13,11 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the graph of a round. Its outputs are what the next round starts from, and the stream's figures. */
-public record RoundGraph(Series series, long number, Job job, Task<Job> program) {
+/**
+ * Builds the graph of a round. Its outputs are what the next round starts from, and the stream's figures.
+ *
+ * @param takeover the number of the round with which a program last took the stream over
+ */
+public record RoundGraph(Series series, long number, long takeover, Job job, Task<Job> program) {
 
     public RoundGraph(Series series, long number, Job job) {
-        this(series, number, job, BatchTasks.recorded(Task.literal(job), RoundKeys.JOB));
+        this(series, number, number, job);
+    }
+
+    RoundGraph(Series series, long number, long takeover, Job job) {
+        this(series, number, takeover, job, BatchTasks.recorded(Task.literal(job), RoundKeys.JOB));
+    }
+
+    private Optional<Long> recordedTakeover() {
+        return Optional.of(takeover).filter(any -> series.hasOutbox());
     }
 
     /** The first round of a program that takes the stream over. It records where it starts. */
@@ -48,7 +60,8 @@ public record RoundGraph(Series series, long number, Job job, Task<Job> program)
         return graph(
                 batches.checkpoint(),
                 batches.offsets(),
-                new RoundEnd(series.stream(), number, cadence, RoundStart.of(start, known), cleaned),
+                new RoundEnd(
+                        series.stream(), number, cadence, RoundStart.of(start, known), cleaned, recordedTakeover()),
                 Optional.of(batches).filter(any -> start.outbox().isFull(job.settings())));
     }
 
@@ -57,7 +70,7 @@ public record RoundGraph(Series series, long number, Job job, Task<Job> program)
         return graph(
                 checkpoint.map(Checkpoint::restarted),
                 offsets.map(Offsets::resumed),
-                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0),
+                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0, recordedTakeover()),
                 Optional.empty());
     }
 
@@ -80,7 +93,9 @@ public record RoundGraph(Series series, long number, Job job, Task<Job> program)
                 StreamDetails.OUTPUT,
                 Task.combine(
                                 new RoundFigures.Details(
-                                        job.tables(), Optional.of(job).filter(any -> series.hasOutbox())),
+                                        job.tables(),
+                                        Optional.of(job).filter(any -> series.hasOutbox()),
+                                        end.takeover()),
                                 checkpoint,
                                 offsets)
                         .withRetry(Retries.PATIENTLY)

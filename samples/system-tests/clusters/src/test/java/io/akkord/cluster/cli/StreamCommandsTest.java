@@ -12,6 +12,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.Connector;
+import io.akkord.cluster.cli.journal.ClusterBackupSource;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -27,13 +28,16 @@ import io.akkord.cluster.process.NodeProcess;
 import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.code.ProgramFiles;
+import io.akkord.persistence.manage.BackupSource;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.samples.clicks.Click;
 import io.akkord.samples.clicks.Clicks;
 import io.akkord.stream.RecordStream;
 import io.akkord.stream.StreamOptions;
+import io.akkord.stream.Streams;
 import io.akkord.stream.Windows;
 import io.akkord.stream.inbox.Inbox;
+import io.akkord.stream.round.Series;
 import io.akkord.stream.table.ParquetFiles;
 import io.akkord.table.Tables;
 import java.io.ByteArrayOutputStream;
@@ -56,6 +60,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -333,6 +338,26 @@ public class StreamCommandsTest {
         done("ada", "delete", "held");
 
         assertThat(Tables.in(session).parquet(out).count()).isEqualTo(1);
+    }
+
+    @Test
+    void aBackupCanTellADeployOrAPauseOfAStreamFromItsProgress() throws Exception {
+        start("revised");
+        ClusterClient client = clients.computeIfAbsent("ada", StreamCommandsTest::connect);
+        BackupSource source = new ClusterBackupSource(client.session(), client.admin());
+        Supplier<String> revision = () -> Series.of(client.session(), "revised").look(source::revision);
+        String started = revision.get();
+
+        start("revised");
+        String deployed = revision.get();
+        offer("revised", 0, 20);
+        awaitSum("revised", 190);
+        Streams.in(client.session()).attach("revised").awaitRound();
+        assertThat(revision.get()).isEqualTo(deployed);
+
+        done("ada", "pause", "revised");
+        assertThat(List.of(started, deployed, revision.get())).doesNotHaveDuplicates();
+        done("ada", "delete", "revised");
     }
 
     /** It comes last, because it replaces the cluster with nodes that start from backups. */

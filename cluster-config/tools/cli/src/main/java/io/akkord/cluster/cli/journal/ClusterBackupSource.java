@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers the questions of a backup about streams and sent code from a running cluster. */
-record ClusterBackupSource(Session session, ClusterAdmin admin) implements BackupSource {
+public record ClusterBackupSource(Session session, ClusterAdmin admin) implements BackupSource {
 
     @Override
     public List<GraphStatus> rounds(String stream) {
@@ -26,6 +26,22 @@ record ClusterBackupSource(Session session, ClusterAdmin admin) implements Backu
     public long stateBytes(List<GraphStatus> rounds) {
         long bytes = StreamDetails.of(session, rounds).stateBytes();
         return bytes == 0 || StreamFigures.of(session, rounds).left() == StreamFigures.State.ENDED ? 0 : bytes;
+    }
+
+    /** Until a round completes after a takeover, only the rounds that it has cancelled show it. */
+    @Override
+    public String revision(List<GraphStatus> rounds) {
+        if (rounds.isEmpty()) {
+            return "";
+        }
+        int completed = rounds.stream().map(GraphStatus::state).toList().lastIndexOf(GraphStatus.State.COMPLETED);
+        List<GraphId> stopped = rounds.stream()
+                .skip(completed + 1L)
+                .filter(round -> round.state().isFinal())
+                .map(GraphStatus::id)
+                .toList();
+        return StreamFigures.of(session, rounds).stateWith(rounds.get(rounds.size() - 1)) + " "
+                + StreamDetails.of(session, rounds).takeover() + " " + stopped;
     }
 
     @Override

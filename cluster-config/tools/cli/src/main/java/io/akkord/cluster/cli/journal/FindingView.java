@@ -36,6 +36,9 @@ final class FindingView {
         if (finding instanceof Finding.Name name) {
             return start("name", finding).put("key", name.key()).put("what", name.problem());
         }
+        if (finding instanceof Finding.Unaligned backup) {
+            return start("backup", finding).put("unaligned", backup.names()).put("what", backup.message());
+        }
         if (finding instanceof Finding.Support support) {
             return start(support.kind(), finding).put("name", support.name()).put("what", support.problem());
         }
@@ -79,6 +82,9 @@ final class FindingView {
         }
         if (finding instanceof Finding.Name name) {
             return row(finding, "name", name.problem());
+        }
+        if (finding instanceof Finding.Unaligned backup) {
+            return row(finding, "backup", backup.message());
         }
         if (finding instanceof Finding.Support support) {
             return row(finding, support.kind(), support.name() + reason(support.problem()));

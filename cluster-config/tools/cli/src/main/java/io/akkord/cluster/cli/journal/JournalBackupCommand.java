@@ -13,6 +13,7 @@ import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.manage.Backup;
+import io.akkord.persistence.verify.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -122,15 +123,9 @@ final class JournalBackupCommand implements Callable<Integer> {
                 .forEach(
                         (stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
-        report.unread()
-                .forEach((id, why) -> terminal.error("left out of the backup: " + id + " could not be copied: " + why));
+        report.unread().forEach((id, why) -> terminal.error(id + " could not be copied: " + why));
         if (!report.unaligned().isEmpty()) {
-            terminal.say(
-                    "warning: " + HumanFormat.count(report.unaligned().size(), "graph") + " could not be copied up to"
-                            + " the same moment as the others, starting with "
-                            + report.unaligned().get(0)
-                            + ". If graphs signal or start each other, a restore may lack what they sent during the backup;"
-                            + " take another one, if possible while the cluster is less busy");
+            terminal.say("warning: " + new Finding.Unaligned(report.unaligned()).message());
         }
         if (!report.missing().isEmpty()) {
             terminal.error(HumanFormat.count(report.missing().size(), "stored result is", "stored results are")

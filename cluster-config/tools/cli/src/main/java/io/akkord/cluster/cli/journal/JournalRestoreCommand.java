@@ -90,6 +90,8 @@ final class JournalRestoreCommand implements Callable<Integer> {
                 journal, backup.resolve("snapshots"), JournalVerifyCommand.storeCheck(store), id -> true, finding -> {
                     if (finding.verdict() == Finding.Verdict.DAMAGED) {
                         damaged.add(finding);
+                    } else if (finding.verdict() == Finding.Verdict.WARNING) {
+                        context.terminal().say(FindingView.line(finding));
                     }
                 });
         return damaged;
