@@ -19,6 +19,7 @@ import io.akkord.persistence.store.JournalBackend;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -35,13 +36,14 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
     private static final int LONGEST_STRETCH = 64;
 
     CompletionStage<AdminReply> histories(String behind) {
+        long now = System.currentTimeMillis();
         return PersistenceQuery.get(system)
                 .getReadJournalFor(CurrentPersistenceIdsQuery.class, backend.readJournal())
                 .currentPersistenceIds()
                 .filter(id -> id.compareTo(behind) > 0)
                 .runWith(Sink.seq(), system)
                 .thenApply(ids -> new AdminReply.Histories(
-                        ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS));
+                        ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS, Optional.of(now)));
     }
 
     static CompletionStage<AdminReply> names(GraphIndex index, String behind) {

@@ -27,6 +27,7 @@ final class RemoteJournal implements JournalStore {
     private final AdminChannel channel;
     private final Map<String, Long> ends = new ConcurrentHashMap<>();
     private @Nullable Set<String> ids;
+    private Optional<Long> listedMillis = Optional.empty();
 
     RemoteJournal(AdminChannel channel) {
         this.channel = channel;
@@ -40,12 +41,19 @@ final class RemoteJournal implements JournalStore {
         return ids;
     }
 
+    @Override
+    public Optional<Long> listedMillis() {
+        persistenceIds();
+        return listedMillis;
+    }
+
     private Set<String> readIds() {
         TreeSet<String> all = new TreeSet<>();
         AdminReply.Histories page;
         do {
             String behind = all.isEmpty() ? "" : all.last();
             page = channel.ask(AdminReply.Histories.class, asker -> new AdminCommand.ListHistories(behind, asker));
+            listedMillis = all.isEmpty() ? page.wallMillis() : listedMillis;
             all.addAll(page.ids());
         } while (page.more());
         return all;

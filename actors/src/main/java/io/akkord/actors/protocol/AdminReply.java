@@ -1,5 +1,7 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.api.internal.Added;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.NodeReport;
@@ -33,8 +35,14 @@ public sealed interface AdminReply {
      */
     record Workload(double slots, List<String> idle, boolean needsResults) implements AdminReply {}
 
-    /** A page of persistence ids in ascending order. */
-    record Histories(List<String> ids, boolean more) implements AdminReply {}
+    /**
+     * A page of persistence ids in ascending order.
+     *
+     * @param wallMillis the coordinator's time before it listed them
+     */
+    record Histories(
+            List<String> ids, boolean more, @Added(requires = ClusterFeature.COMMIT_TIMES) Optional<Long> wallMillis)
+            implements AdminReply {}
 
     /** @param page empty if the journal has no usable index */
     record Found(Optional<GraphPage> page) implements AdminReply {}

@@ -83,7 +83,7 @@ final class AdminMessages {
                 new AdminReply.Nodes(nodes()),
                 new AdminReply.Coordinators(List.of("host:1")),
                 new AdminReply.Workload(2.5, List.of("host:1"), true),
-                new AdminReply.Histories(List.of("catalogue", "graph|g-1"), true),
+                new AdminReply.Histories(List.of("catalogue", "graph|g-1"), true, Optional.empty()),
                 new AdminReply.Names(List.of(new StoredName("a", 7, new byte[] {1, 2}))),
                 new AdminReply.End(99),
                 new AdminReply.Obstacles(List.of("host:2552 does not answer")),

@@ -3,8 +3,10 @@ package io.akkord.persistence.manage;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
+import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.graph.ClusterVersion;
@@ -42,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,7 +61,7 @@ public final class Backup {
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     /** How often a later moment is tried if a graph has outrun the copy. */
-    private static final int MOST_ATTEMPTS = 4;
+    private static final int MOST_ATTEMPTS = 10;
 
     /** Streams the stored result of a task to a reader that returns its CRC32C; empty if it is not there intact. */
     public interface ResultSource {
@@ -257,10 +260,10 @@ public final class Backup {
         for (boolean isFirst = true; ; isFirst = false) {
             boolean isLast = System.nanoTime() - began >= patience.toNanos();
             try {
-                if (!isFirst) {
+                if (!isFirst && !downloads.cuts()) {
                     advance(journal);
                 }
-                align(journal);
+                align(journal, attempts + 1 < MOST_ATTEMPTS);
                 if (isLast
                         || (!downloads.hasFailures()
                                 && streams.values().stream().noneMatch(StreamCopy::isUnread))) {
@@ -291,27 +294,31 @@ public final class Backup {
         }
     }
 
-    /** The moment is fixed before the listing, so the listing shows every graph and stream that the moment must include. */
-    private void align(Supplier<GraphJournal> journal) throws IOException {
+    /** @param mayStop whether there will be another attempt if this one fails */
+    private void align(Supplier<GraphJournal> journal, boolean mayStop) throws IOException {
         copyStreams(journal);
         long earliestMillis = streams.values().stream()
                 .flatMap(stream -> stream.histories().values().stream())
                 .mapToLong(HistoryCopy::lastMillis)
                 .reduce(0, Math::max);
-        try (GraphJournal histories = journal.get()) {
-            downloads.chooseMoment(histories, earliestMillis);
-        }
         unaligned.clear();
         try (GraphJournal histories = journal.get()) {
-            for (String stream : streamsIn(histories)) {
-                StreamCopy copy = streams.get(stream);
-                if (copy == null || copy.isOutdated()) {
-                    unaligned.add("stream " + stream);
-                }
+            Set<String> names = streamsIn(histories);
+            // The streams are asked meanwhile, because every delay lets more graphs outrun the moment.
+            CompletableFuture<List<String>> outdated = CompletableFuture.supplyAsync(
+                    () -> names.stream().filter(this::isOutdated).toList(), DaemonThreads.executor("akkord-backup"));
+            try {
+                downloads.align(histories, idsBesideStreams(histories), earliestMillis, mayStop);
+            } finally {
+                Results.await(outdated).forEach(stream -> unaligned.add("stream " + stream));
             }
-            downloads.align(histories, idsBesideStreams(histories));
         }
         unaligned.addAll(downloads.unaligned());
+    }
+
+    private boolean isOutdated(String stream) {
+        StreamCopy copy = streams.get(stream);
+        return copy == null || copy.isOutdated();
     }
 
     private void copyStreams(Supplier<GraphJournal> journal) throws IOException {

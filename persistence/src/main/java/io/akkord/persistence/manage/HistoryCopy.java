@@ -39,6 +39,7 @@ import java.util.function.Consumer;
  * @param first the number of the first event that the journal still has, or 0
  * @param lastMillis the latest credible time of the events, or 0
  * @param hasCredibleEnd whether the time of the last event is credible
+ * @param hasRestatement whether the events include a state that replaces all earlier ones
  * @param isCut whether the journal has later events
  */
 record HistoryCopy(
@@ -52,6 +53,7 @@ record HistoryCopy(
         long first,
         long lastMillis,
         boolean hasCredibleEnd,
+        boolean hasRestatement,
         boolean isCut) {
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
@@ -59,6 +61,11 @@ record HistoryCopy(
     /** Returns 0 for a time in the future. It comes from a wrong clock, and as the moment of a backup it would cut nothing. */
     static long credible(long millis) {
         return millis > System.currentTimeMillis() + CLOCK_TOLERANCE.toMillis() ? 0 : millis;
+    }
+
+    /** Whether the events are of use although those before them were deleted. */
+    boolean isSelfContained() {
+        return hasRestatement && damage.isEmpty();
     }
 
     static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
@@ -101,6 +108,7 @@ record HistoryCopy(
                 reading.first,
                 reading.lastMillis,
                 reading.hasCredibleEnd,
+                reading.hasRestatement,
                 reading.isCut);
     }
 
@@ -114,6 +122,7 @@ record HistoryCopy(
         long first;
         long lastMillis;
         boolean hasCredibleEnd = true;
+        boolean hasRestatement;
         boolean isCut;
 
         Reading(String id) {
@@ -135,6 +144,9 @@ record HistoryCopy(
                 ledger.apply(event);
                 code.apply(event);
                 isPruned = event instanceof GraphEvent.GraphPruned;
+                hasRestatement |= isPruned
+                        || event instanceof GraphEvent.RunBegan
+                        || (event instanceof GraphEvent.GraphRestated piece && piece.last());
                 outcome = GraphEvent.endAfter(event, outcome);
             }
         }

@@ -57,7 +57,12 @@ final class HistoryDownload {
         try {
             HistoryCopy copy = HistoryCopy.until(limit, histories, id, spoolOf(versions + 1));
             boolean isCompacted = copy.first() != (history == null ? 1 : history.first());
-            if (copy.isCut() && (isCompacted || lacksResults(copy))) {
+            // A graph that had ended and is deleted after the moment was still as its copy shows it.
+            if (limit != NO_LIMIT && copy.events().size() == 0 && !isUnfinished()) {
+                hasChanged = false;
+                return;
+            }
+            if (copy.isCut() && ((isCompacted && !copy.isSelfContained()) || lacksResults(copy))) {
                 limit = NO_LIMIT;
                 throw new HistoryChangedException(id, copy.end().number());
             }
@@ -119,7 +124,7 @@ final class HistoryDownload {
 
     /** Whether it is likely to change soon. */
     boolean isActive() {
-        return hasChanged && isUnfinished();
+        return history == null || (hasChanged && isUnfinished());
     }
 
     /** Whether the last update has found that it was deleted, and nothing tells when. */

@@ -8,7 +8,6 @@ import io.akkord.persistence.store.StoredName;
 import io.akkord.storage.store.Concurrently;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * Copies histories up to one moment. A graph records that it has signalled or started another only after that one's commit, so
  * the commits up to one time contain no message that was sent but never received.
  *
- * <p>The moment is that of the latest event that was read. A graph that has since deleted events or results cannot be copied up to
- * it, and the caller then tries a later one. One thread.
+ * <p>The moment is the cluster's time when it lists the histories. A graph that has since deleted events or results cannot be copied up
+ * to it, and the caller then tries a later one. Below cluster version 4, no history is cut, and the moment is that of the latest event
+ * that was read. One thread.
  */
 final class HistoryDownloads {
     private final Path spools;
@@ -35,6 +35,7 @@ final class HistoryDownloads {
     private final Set<String> unaligned = new TreeSet<>();
     private int begun;
     private long moment;
+    private boolean cuts;
 
     HistoryDownloads(Path spools, Optional<Backup.ResultSource> results, CheckpointStore checkpoints, CodeCopies code) {
         this.spools = spools;
@@ -43,56 +44,80 @@ final class HistoryDownloads {
         this.code = code;
     }
 
-    /** Begins an attempt, by copying the new and the active histories to their ends. */
+    /** Copies the new and the active histories to their ends. */
     void advance(GraphJournal journal, Set<String> ids) throws IOException {
-        unaligned.clear();
-        List<HistoryDownload> active = new ArrayList<>(list(ids));
-        active.removeIf(each -> each.history().isPresent() && !each.isActive());
-        update(journal, active, HistoryDownload.NO_LIMIT);
+        list(ids);
+        update(journal, active(), HistoryDownload.NO_LIMIT);
     }
 
-    /** Chooses a moment that includes all copies, the ends of the graphs of which only the name is left, and a further time. */
-    void chooseMoment(GraphJournal journal, long millis) {
+    /** Whether the last attempt could cut histories at the cluster's time, so that the next one needs no {@link #advance}. */
+    boolean cuts() {
+        return cuts;
+    }
+
+    private static Optional<Long> clockOf(GraphJournal journal) {
+        return journal.listedMillis()
+                .filter(millis -> ClusterFeature.COMMIT_TIMES.isIn(journal.clusterVersion())
+                        && HistoryCopy.credible(millis) == millis);
+    }
+
+    /** Those that are likeliest to move on come first. */
+    private List<HistoryDownload> active() {
+        return downloads.values().stream()
+                .filter(HistoryDownload::isActive)
+                .sorted(Comparator.comparing(
+                                (HistoryDownload each) -> each.history().isPresent())
+                        .thenComparingLong(each -> -each.lastMillis()))
+                .toList();
+    }
+
+    /**
+     * Brings all copies to one moment, which is not before a given time.
+     *
+     * @param mayStop whether to leave the idle histories as they are if an active one has already missed the moment
+     */
+    void align(GraphJournal journal, Set<String> ids, long earliestMillis, boolean mayStop) throws IOException {
+        unaligned.clear();
+        Optional<Long> now = clockOf(journal);
+        cuts = now.isPresent();
         moment = downloads.values().stream()
                 .mapToLong(HistoryDownload::lastMillis)
-                .reduce(Math.max(moment, millis), Math::max);
-        journal.forEachName(name -> moment = Math.max(moment, HistoryCopy.credible(name.endedMillis())));
+                .reduce(Math.max(earliestMillis, now.orElse(0L)), Math::max);
+        list(ids);
+        List<HistoryDownload> idle = downloads.values().stream()
+                .filter(each -> !each.isActive())
+                .sorted(Comparator.comparing(each -> !each.isUnfinished()))
+                .toList();
+        align(journal, active());
+        if (unaligned.isEmpty() || !mayStop) {
+            align(journal, idle);
+        }
     }
 
-    /** Brings all copies to the chosen moment. Those that are likeliest to move on come first. */
-    void align(GraphJournal journal, Set<String> ids) throws IOException {
-        List<HistoryDownload> all = new ArrayList<>(list(ids));
-        all.sort(Comparator.comparing((HistoryDownload each) -> each.history().isPresent())
-                .thenComparing(each -> !each.isUnfinished())
-                .thenComparingLong(each -> -each.lastMillis()));
-        update(
-                journal,
-                all,
-                ClusterFeature.COMMIT_TIMES.isIn(journal.clusterVersion()) ? moment : HistoryDownload.NO_LIMIT);
-        for (HistoryDownload each : all) {
+    private void align(GraphJournal journal, List<HistoryDownload> some) throws IOException {
+        update(journal, some, cuts ? moment : HistoryDownload.NO_LIMIT);
+        for (HistoryDownload each : some) {
             if (each.lastMillis() > moment
                     || each.hasChangedAtUnknownTime()
+                    || each.hasVanished()
                     || (each.failure().isPresent() && each.history().isPresent())) {
                 unaligned.add(each.id);
             }
         }
     }
 
-    private Collection<HistoryDownload> list(Set<String> ids) {
+    /** A graph that is missing from the listing has done all its work before the moment. */
+    private void list(Set<String> ids) {
         for (HistoryDownload each : List.copyOf(downloads.values())) {
             if (!ids.contains(each.id)) {
                 downloads.remove(each.id);
                 deleteResults(each);
-                if (each.isUnfinished()) {
-                    unaligned.add(each.id);
-                }
             }
         }
         for (String id : ids) {
             downloads.computeIfAbsent(
                     id, first -> new HistoryDownload(id, spools.resolve("history-" + begun++), results, checkpoints));
         }
-        return downloads.values();
     }
 
     /** Each history takes several round trips, which overlap. No thread throws, so that all end before a failed backup is deleted. */
@@ -118,9 +143,6 @@ final class HistoryDownloads {
         }
         for (HistoryDownload each : some) {
             copyCode(each);
-            if (each.hasVanished()) {
-                unaligned.add(each.id);
-            }
         }
     }
 
@@ -146,7 +168,8 @@ final class HistoryDownloads {
 
     /** Whether a name belongs in the backup: its graph had ended by the moment, or is lost to it anyway. */
     boolean keeps(StoredName name) {
-        return HistoryCopy.credible(name.endedMillis()) <= moment
+        return !cuts
+                || HistoryCopy.credible(name.endedMillis()) <= moment
                 || unaligned.contains(GraphHistories.idOfKey(name.key()));
     }
 

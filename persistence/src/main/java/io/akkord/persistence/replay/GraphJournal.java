@@ -228,6 +228,11 @@ public final class GraphJournal implements AutoCloseable {
         return store.clusterVersion();
     }
 
+    /** See {@link JournalStore#listedMillis}. */
+    public Optional<Long> listedMillis() {
+        return store.listedMillis();
+    }
+
     /** See {@link JournalStore#states}. */
     public Optional<Map<String, IndexedState>> states() {
         return store.states();

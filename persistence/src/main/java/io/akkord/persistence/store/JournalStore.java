@@ -73,6 +73,11 @@ public interface JournalStore extends AutoCloseable {
         return ClusterVersion.OLDEST;
     }
 
+    /** Returns the time of a running cluster just before it listed the ids, if it tells it. */
+    default Optional<Long> listedMillis() {
+        return Optional.empty();
+    }
+
     /** Whether several threads may read different histories at once. */
     default boolean isThreadSafe() {
         return false;

@@ -57,6 +57,7 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,7 @@ class BackupTest {
     private final AtomicInteger clock = new AtomicInteger();
     private boolean isConcurrent;
     private Runnable afterEachEvent = () -> {};
+    private Runnable afterEachListing = () -> {};
 
     private final class Store implements JournalStore {
         @Override
@@ -89,23 +91,32 @@ class BackupTest {
         }
 
         private final Set<String> ids = Set.copyOf(histories.keySet());
-        private final Map<String, Integer> ends = new ConcurrentHashMap<>();
+        private final long listedMillis = clock.get();
+        private boolean isListed;
+        private final Map<String, Long> ends = new ConcurrentHashMap<>();
 
         @Override
         public Set<String> persistenceIds() {
+            if (!isListed) {
+                isListed = true;
+                afterEachListing.run();
+            }
             return ids;
         }
 
         @Override
         public long highestSequenceNumber(String id) {
-            return ends.computeIfAbsent(
-                    id, first -> histories.getOrDefault(id, List.of()).size());
+            return ends.computeIfAbsent(id, first -> histories.getOrDefault(id, List.of()).stream()
+                    .mapToLong(JournalEntry::sequenceNumber)
+                    .max()
+                    .orElse(0));
         }
 
         @Override
         public void forEach(String id, Consumer<JournalEntry> consumer) {
+            long last = highestSequenceNumber(id);
             histories.getOrDefault(id, List.of()).stream()
-                    .limit(highestSequenceNumber(id))
+                    .takeWhile(entry -> entry.sequenceNumber() <= last)
                     .forEach(consumer.andThen(entry -> afterEachEvent.run()));
         }
 
@@ -122,6 +133,11 @@ class BackupTest {
         @Override
         public boolean isThreadSafe() {
             return isConcurrent;
+        }
+
+        @Override
+        public Optional<Long> listedMillis() {
+            return Optional.of(listedMillis);
         }
 
         @Override
@@ -451,28 +467,58 @@ class BackupTest {
     }
 
     @Test
-    void graphsThatAlwaysOutrunTheCopyAreNamed() {
+    void graphsThatAlwaysOutrunTheCopyAreNamedByTheBackupAndByItsVerification() {
         write("brief-0", BEGUN);
-        afterEachEvent = () -> {
-            histories.remove("graph|brief-" + clock.get());
-            write("brief-" + clock.incrementAndGet(), BEGUN);
-        };
-
-        assertThat(take(stream).unaligned()).isNotEmpty().allMatch(id -> id.startsWith("graph|brief-"));
-    }
-
-    @Test
-    void verificationRepeatsWhichGraphsAreOfAnotherMoment() {
-        write("brief-0", BEGUN);
-        afterEachEvent = () -> {
+        afterEachListing = () -> {
             histories.remove("graph|brief-" + clock.get());
             write("brief-" + clock.incrementAndGet(), BEGUN);
         };
 
         Backup.Report report = take(stream);
 
+        assertThat(report.unaligned()).isNotEmpty().allMatch(id -> id.startsWith("graph|brief-"));
         assertThat(findings()).contains(new Finding.Unaligned(report.unaligned()));
         assertThat(damage()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retentionThatPrunesAllTheTimeDoesNotDisturbTheMoment(boolean leavesTombstones) {
+        IntStream.range(0, 100).forEach(number -> write("old-" + number, BEGUN, ENDED));
+        afterEachListing = () -> {
+            String graph = "old-" + clock.getAndIncrement();
+            write(graph, BEGUN, ENDED, new GraphEvent.GraphPruned(3, 1, 3));
+            postpone(graph, clock.get());
+            histories.get("graph|" + graph).subList(0, 2).clear();
+            if (!leavesTombstones) {
+                histories.remove("graph|" + graph);
+            }
+        };
+
+        Backup.Report report = take(stream);
+
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(report.graphs()).as("those that the last listing has shown").isEqualTo(100 - clock.get() + 1);
+        assertThat(damage()).isEmpty();
+    }
+
+    @Test
+    void aHistoryThatIsCompactedBeforeEveryMomentIsCutAfterItsRestatedState() {
+        List<GraphEvent> events = new ArrayList<>(List.of(BEGUN));
+        Runnable compact = () -> {
+            events.add(new GraphEvent.RunBegan(events.size() + 1, 1, 1));
+            events.add(new GraphEvent.EpochStarted(events.size(), "here", 1));
+            write("g", events.toArray(GraphEvent[]::new));
+            postpone("g", clock.incrementAndGet() + 1);
+            histories.get("graph|g").subList(0, events.size() - 2).clear();
+        };
+        compact.run();
+        afterEachListing = compact;
+
+        Backup.Report report = take(stream);
+
+        assertThat(report.unaligned()).isEmpty();
+        assertThat(report.events()).isOne();
     }
 
     @Test
@@ -506,6 +552,7 @@ class BackupTest {
     @Test
     void theNameOfAGraphThatEndedAfterTheMomentIsNotReserved() {
         write("g", BEGUN);
+        clock.set(7);
         names.add(new StoredName("pruned-before", 7, VALUE));
         names.add(new StoredName("from-a-wrong-clock", FAR_AHEAD, VALUE));
         afterEachEvent = () -> write("new", BEGUN, stored(0));
