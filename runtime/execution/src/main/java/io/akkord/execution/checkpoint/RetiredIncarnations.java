@@ -23,10 +23,11 @@ final class RetiredIncarnations {
 
     private static final String FOLDER = ".retired";
 
-    /** No worker is expected to stand still for longer. */
-    private static final Duration KEPT = Duration.ofDays(7);
+    /** No worker is expected to stand still for longer than a week. Only the endurance run shortens this time. */
+    private static final Duration KEPT = Duration.ofMinutes(Long.getLong(
+            "io.akkord.internal.keepRetiredMinutes", Duration.ofDays(7).toMinutes()));
 
-    private static final Duration BETWEEN_SWEEPS = Duration.ofHours(6);
+    private static final Duration BETWEEN_SWEEPS = KEPT.dividedBy(28);
 
     /** Each check is a request to the store, for which the deletion of a graph waits, so a sweep is spread over many deletions. */
     private static final int CHECKED_PER_FILE = 16;

@@ -51,7 +51,7 @@ final class Site implements AutoCloseable {
 
     /** Returns the plan of a cluster that has no workers yet. */
     Plan plan(int coordinators) {
-        JvmFlags flags = JvmFlags.QUICK;
+        JvmFlags flags = JvmFlags.QUICK.with("-Dio.akkord.internal.keepRetiredMinutes=10");
         for (Map.Entry<String, String> variable : store.variables().entrySet()) {
             flags = flags.with("-D" + variable.getKey() + "=" + variable.getValue());
         }
