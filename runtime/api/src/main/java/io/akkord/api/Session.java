@@ -348,8 +348,8 @@ public interface Session extends AutoCloseable {
 
     /**
      * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
-     * normally, even after the graph has finished. A graph that {@linkplain #continueAsNew continues as new} remembers the
-     * keys of all its runs.
+     * normally, even after the graph has finished, until its history is pruned. A graph that {@linkplain #continueAsNew
+     * continues as new} remembers the keys of all its runs.
      *
      * @param graph the receiving graph, which must already have been submitted
      * @param name the name of the signal, with 1 to 200 characters

@@ -2,6 +2,7 @@ package io.akkord.samples.endurance;
 
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.process.ProcessCluster;
+import io.akkord.samples.chaos.Diagnosis;
 import io.akkord.samples.chaos.FaultLog;
 import io.akkord.samples.orders.Releases;
 import io.akkord.storage.testkit.S3Server;
@@ -53,6 +54,10 @@ record Recovery(
                 customers.start();
                 if (findings.await("the restored orders end", orders::isDone)) {
                     findings.addWrong(orders.get());
+                } else {
+                    log.say(snapshot.orders().progress());
+                    Diagnosis.of(shop, snapshot.orders().graphs(), cluster.workers())
+                            .forEach(log::say);
                 }
                 customers.interrupt();
             }

@@ -31,6 +31,7 @@ final class Customer implements Callable<Boolean> {
     private final Order order;
     private final Task<?> workflow;
     private final boolean clocksJump;
+    private final boolean isRestored;
     private final Patience patience = new Patience();
 
     private volatile String result = Verdict.OPEN + "not submitted";
@@ -38,6 +39,11 @@ final class Customer implements Callable<Boolean> {
     private boolean wasRejected;
 
     Customer(ClusterAccess cluster, Order order, Task<?> workflow, boolean clocksJump) {
+        this(cluster, order, workflow, clocksJump, false);
+    }
+
+    private Customer(ClusterAccess cluster, Order order, Task<?> workflow, boolean clocksJump, boolean isRestored) {
+        this.isRestored = isRestored;
         this.cluster = cluster;
         this.order = order;
         this.workflow = workflow;
@@ -48,9 +54,9 @@ final class Customer implements Callable<Boolean> {
         return order;
     }
 
-    /** Returns a customer who sees the same order through on another cluster. */
+    /** Returns a customer who sees the same order through on a restored cluster. */
     Customer of(ClusterAccess other) {
-        return new Customer(other, order, workflow, clocksJump);
+        return new Customer(other, order, workflow, clocksJump, true);
     }
 
     /** The number that it signals to the tally, which is positive. */
@@ -79,8 +85,13 @@ final class Customer implements Callable<Boolean> {
         Session session = cluster.session();
         GraphHandle<?> graph = patience.ask(() -> session.submit(order.name(), workflow));
         TimeUnit.MILLISECONDS.sleep(THINKING.toMillis());
+        // A backup may have only the name of a finished order, which no longer knows the keys of its signals.
+        boolean isSettled = isRestored
+                && patience.ask(() -> Results.await(graph.status())).state().isFinal();
         for (int time = 0; time < 2; time++) {
-            patience.tell(() -> OrdersDrill.settle(session, order));
+            if (!isSettled) {
+                patience.tell(() -> OrdersDrill.settle(session, order));
+            }
             patience.tell(() -> session.signal(TALLY, "sold", sold(), order.name()));
             isCounted = true;
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finishes the orders of a backup on a restored cluster. It does not compare tokens, because a step that ran while the backup
@@ -19,6 +20,8 @@ public final class RestoredOrders {
     private final List<Customer> counted;
     private final List<Customer> open;
     private final Path ledger;
+    private final Patience patience = new Patience();
+    private volatile List<Customer> customers = List.of();
 
     RestoredOrders(List<Customer> counted, List<Customer> open, Path ledger) {
         this.counted = counted;
@@ -33,12 +36,11 @@ public final class RestoredOrders {
 
     /** Waits for the orders and the tally, and returns the violations. */
     public List<String> finish(ClusterAccess restored) throws InterruptedException, IOException {
-        List<Customer> customers = open.stream().map(each -> each.of(restored)).toList();
+        customers = open.stream().map(each -> each.of(restored)).toList();
         for (Customer customer : customers) {
             customer.call();
         }
         Session session = restored.session();
-        Patience patience = new Patience();
         patience.tell(() -> session.signal(Customer.TALLY, "sold", -1, "the end"));
         patience.ask(() -> session.attach(Customer.TALLY).await());
 
@@ -48,5 +50,19 @@ public final class RestoredOrders {
         counted.forEach(each -> each.unbookedSignal(tokens).ifPresent(violations::add));
         customers.forEach(each -> each.unbookedSignal(tokens).ifPresent(violations::add));
         return violations;
+    }
+
+    /** Returns the names of the graphs that {@link #finish} waits for. */
+    public List<String> graphs() {
+        return Stream.concat(open.stream().map(each -> each.order().name()), Stream.of(Customer.TALLY))
+                .toList();
+    }
+
+    /** Describes how far {@link #finish} has come. Any thread may ask. */
+    public String progress() {
+        return customers.stream()
+                        .map(each -> each.order().name() + ": " + each.result())
+                        .toList()
+                + " " + patience.lastTrouble();
     }
 }
