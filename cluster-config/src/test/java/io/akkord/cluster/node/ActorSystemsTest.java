@@ -16,6 +16,7 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,13 +42,28 @@ class ActorSystemsTest {
         }
     }
 
-    @Test
-    void aStreamOfAConnectionThatGoesOnDoesNotKeepItsSystem() {
+    private static ActorSystem<Void> withEndlessStream() {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "held", REMOTE);
         ArteryTcpTransport transport = Remoting.transport(system).orElseThrow();
         Future<Done> stream = Source.never().runWith(Sink.ignore(), transport.materializer());
         transport.updateStreamMatValues(
                 -1, new ArteryTransport.InboundStreamMatValues<>(NotUsed.getInstance(), stream));
+        return system;
+    }
+
+    @Test
+    void aTerminationThatAkkaBeginsFinishesAlthoughAConnectionStaysOpen() {
+        ActorSystem<Void> system = withEndlessStream();
+        ActorSystems.watchTermination(system);
+
+        system.terminate();
+
+        assertThat(system.getWhenTerminated()).succeedsWithin(Duration.ofSeconds(40));
+    }
+
+    @Test
+    void aStreamOfAConnectionThatGoesOnDoesNotKeepItsSystem() {
+        ActorSystem<Void> system = withEndlessStream();
 
         ActorSystems.abandon(system, 40);
 

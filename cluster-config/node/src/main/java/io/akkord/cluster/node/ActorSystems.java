@@ -3,7 +3,11 @@ package io.akkord.cluster.node;
 import akka.actor.Address;
 import akka.actor.Cancellable;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
@@ -42,6 +46,7 @@ final class ActorSystems {
     private static final int LOOK_MILLIS = 100;
     private static final int END_SECONDS = 20;
     private static final int ABANDON_SECONDS = 10;
+    private static final int TERMINATION_SECONDS = 600;
 
     private ActorSystems() {}
 
@@ -216,6 +221,23 @@ final class ActorSystems {
             LOG.warn("the actor system did not terminate within {} s, and is disconnected from its port", seconds);
             Remoting.freePort(system);
         }
+    }
+
+    /**
+     * Makes sure that a termination finishes which Akka or the program begins, as when the node is downed. It can {@linkplain
+     * Remoting#breakOff hang}, and the node would then neither work nor start again.
+     */
+    static void watchTermination(ActorSystem<?> system) {
+        Behavior<Void> watcher = Behaviors.setup(context -> {
+            Adapter.watch(context, ((ExtendedActorSystem) Adapter.toClassic(system)).guardian());
+            return Behaviors.receive(Void.class)
+                    .onSignal(Terminated.class, guardian -> {
+                        DaemonThreads.start("akkord-termination", () -> hasEnded(system, TERMINATION_SECONDS));
+                        return Behaviors.stopped();
+                    })
+                    .build();
+        });
+        system.systemActorOf(watcher, "akkord-termination", Props.empty());
     }
 
     /** Connections get the time that Akka gives their last messages. */

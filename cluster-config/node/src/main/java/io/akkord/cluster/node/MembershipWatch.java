@@ -49,6 +49,7 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
     static MembershipWatch start(ActorSystem<?> system) {
         MembershipWatch watch = new MembershipWatch(new CompletableFuture<>(), new CompletableFuture<>());
         EagerGossip.start(system);
+        ActorSystems.watchTermination(system);
         system.systemActorOf(watch.behavior(), "akkord-membership", Props.empty());
         return watch;
     }
