@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class FailoverProcessesTest {
 
+    private static final String GIVES_UP = "this coordinator gives up its graphs";
+
     @TempDir
     Path folder;
 
@@ -36,8 +38,8 @@ class FailoverProcessesTest {
         assertThat(failover("--tasks", "2000", "--task-millis", "20", "--freeze-seconds", "1"))
                 .contains("\"wrong\":0", "\"recordedRunAgain\":0", "\"strayWrites\":0", "\"executions\":2000");
         assertThat(coordinatorLogs())
-                .filteredOn(log -> log.contains("this coordinator cannot reach most of the others"))
-                .anySatisfy(log -> assertThat(log.substring(log.indexOf("this coordinator cannot reach")))
+                .filteredOn(log -> log.contains(GIVES_UP))
+                .anySatisfy(log -> assertThat(log.substring(log.indexOf(GIVES_UP)))
                         .contains("Welcome from"));
     }
 
