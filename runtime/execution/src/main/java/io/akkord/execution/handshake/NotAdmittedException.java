@@ -20,8 +20,17 @@ public final class NotAdmittedException extends IOException {
 
     /** For the end that listens. */
     static NotAdmittedException ofStranger(ClusterSecret own) {
-        return new NotAdmittedException(
-                "it does not know the secret of this cluster. Another account can connect with a copy of " + own
-                        + ": --secret-file FILE, or AKKORD_SECRET_FILE=FILE");
+        return new NotAdmittedException("it does not know the secret of this cluster" + remedy(own));
+    }
+
+    /** For the end that listens, if the other has hung up in the middle. That has two causes, which look the same from here. */
+    static NotAdmittedException ofHangUp(ClusterSecret own) {
+        return new NotAdmittedException("it closed the connection, either because this node answered too late or"
+                + " because it does not know the secret of this cluster" + remedy(own));
+    }
+
+    private static String remedy(ClusterSecret own) {
+        return ". Another account can connect with a copy of " + own
+                + ": --secret-file FILE, or AKKORD_SECRET_FILE=FILE";
     }
 }

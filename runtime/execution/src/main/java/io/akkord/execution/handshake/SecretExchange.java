@@ -82,7 +82,7 @@ public final class SecretExchange {
                             + " release"));
         }
         // Who finds that this end knows another secret hangs up.
-        return said == 0 || isDone() ? Optional.empty() : Optional.of(NotAdmittedException.ofStranger(secret));
+        return said == 0 || isDone() ? Optional.empty() : Optional.of(NotAdmittedException.ofHangUp(secret));
     }
 
     /** How many bytes {@link #hear} is to get next; 0 if it is this end's turn to {@link #say} something, or all is done. */

@@ -50,6 +50,14 @@ class SecretExchangeTest {
     }
 
     @Test
+    void aPeerThatHangsUpMayOnlyHaveStoppedWaiting() throws IOException {
+        SecretExchange listening = SecretExchange.listening(OURS, HERE);
+        listening.hear(SecretExchange.connecting(OURS, HERE).say());
+        listening.say();
+        assertThat(listening.brokenOff().orElseThrow()).hasMessageContainingAll("answered too late", "ours");
+    }
+
+    @Test
     void whatWasSaidOnceIsOfNoUseLater() throws IOException {
         SecretExchange first = SecretExchange.connecting(OURS, HERE);
         byte[] hello = first.say();
