@@ -4,6 +4,7 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.Location;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -11,7 +12,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +34,7 @@ import java.util.zip.CheckedOutputStream;
 public record StateFolder(String name) {
     private static final Pattern FOLDER = Pattern.compile("[\\w-]{1,64}\\.[0-9a-f-]{36}");
     private static final Pattern FILE = Pattern.compile("(\\d{1,18})-(\\d+-\\d+)-[0-9a-f-]+\\.(log|snapshot|sst|out)");
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
     private static final int FORMAT = 1;
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
@@ -169,7 +173,23 @@ public record StateFolder(String name) {
                 if (batchOf(file) < keptFrom) {
                     Storage.unguarded().delete(url(file));
                 }
+            } else if (file.startsWith(".") && file.endsWith(".tmp")) {
+                deleteIfAbandoned(Location.of(url()).resolve(file));
             }
+        }
+    }
+
+    /** A worker that is killed while it writes to a directory leaves its temporary file behind. */
+    private static void deleteIfAbandoned(Location draft) throws IOException {
+        try {
+            if (draft.isLocal()
+                    && System.currentTimeMillis()
+                                    - Files.getLastModifiedTime(draft.toPath()).toMillis()
+                            > ABANDONED_AFTER.toMillis()) {
+                Files.delete(draft.toPath());
+            }
+        } catch (NoSuchFileException renamed) {
+            // Its writer has finished.
         }
     }
 

@@ -7,6 +7,7 @@ import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Provisions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,19 @@ class ReplicasTest {
         for (int turn = 1; turn < 24; turn++) {
             batch(turn % 2 == 0 ? a : b, turn % 3 == 0 ? BEYOND_LOG : 1);
         }
+    }
+
+    @Test
+    void theTemporaryFileOfAKilledWorkerIsDeletedButNotThatOfALiveOne() throws Exception {
+        batch(a, 1);
+        Path folder = state.resolve(id.folder().name());
+        Path live = Files.writeString(folder.resolve(".live.tmp"), "half");
+        Path abandoned = Files.writeString(folder.resolve(".abandoned.tmp"), "half");
+        Files.setLastModifiedTime(abandoned, FileTime.fromMillis(0));
+
+        batch(a, 1);
+
+        assertThat(files(state, ".tmp")).containsExactly(live);
     }
 
     @Test
