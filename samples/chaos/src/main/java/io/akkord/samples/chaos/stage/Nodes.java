@@ -22,7 +22,7 @@ public final class Nodes {
     private final ProcessCluster cluster;
     private final Set<NodeId> held = new HashSet<>();
     private final Set<NodeId> spared = new HashSet<>();
-    private final Set<Long> killed = new HashSet<>();
+    private final Set<NodeProcess> killed = new HashSet<>();
 
     public Nodes(ProcessCluster cluster) {
         this.cluster = cluster;
@@ -58,9 +58,10 @@ public final class Nodes {
         return held.contains(node);
     }
 
-    /** Whether no fault has it, and it is up. */
+    /** Whether no fault has it, and it is up. A killed process looks ready until it has died. */
     public boolean isFree(NodeId node) {
-        return !held.contains(node) && process(node).isReady();
+        NodeProcess process = process(node);
+        return !held.contains(node) && !killed.contains(process) && process.isReady();
     }
 
     /** Nodes of a kind that are free and not spared. */
@@ -90,7 +91,7 @@ public final class Nodes {
     public void kill(List<NodeId> nodes) {
         nodes.forEach(node -> {
             held.add(node);
-            killed.add(process(node).pid());
+            killed.add(process(node));
         });
         nodes.forEach(node -> process(node).strike());
     }
@@ -107,7 +108,7 @@ public final class Nodes {
             if (held.contains(node) || process.isAlive()) {
                 continue;
             }
-            if (killed.add(process.pid()) && !gaveUp(process)) {
+            if (killed.add(process) && !gaveUp(process)) {
                 ended.add(
                         process.name() + " with exit code " + process.exitCode().orElse(0) + ", log " + process.log());
             }
