@@ -2,7 +2,9 @@ package io.akkord.samples.endurance;
 
 import io.akkord.api.internal.os.Procfs;
 import io.akkord.cluster.process.NodeProcess;
+import io.akkord.samples.support.DiskBytes;
 import io.akkord.samples.support.Footprint;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,9 +15,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Samples what a leak would increase, and compares the last third of a run with the second. Safe for use by several threads. */
@@ -70,7 +74,16 @@ final class Gauges {
             row.next();
             add("journal", seconds, row.getLong(1));
         }
-        add("checkpoints", seconds, site.checkpointBytes());
+        File[] folders = site.checkpointFiles().toFile().listFiles();
+        // The folders of graphs are grouped by the first word of their names, so that the samples show what has grown.
+        Map<String, Long> parts = Arrays.stream(folders == null ? new File[0] : folders)
+                .collect(Collectors.groupingBy(
+                        folder -> folder.getName().replaceFirst("(?<=.)[-.].*", ""),
+                        Collectors.summingLong(folder -> DiskBytes.of(folder.toPath()))));
+        add("checkpoints", seconds, parts.values().stream().reduce(0L, Long::sum));
+        for (Map.Entry<String, Long> part : parts.entrySet()) {
+            write("checkpoints/" + part.getKey(), seconds, part.getValue());
+        }
     }
 
     private static long count(Path folder) throws IOException {
@@ -81,6 +94,10 @@ final class Gauges {
 
     synchronized void add(String gauge, double seconds, long value) throws IOException {
         samples.computeIfAbsent(gauge, first -> new ArrayList<>()).add(new Sample(seconds, value));
+        write(gauge, seconds, value);
+    }
+
+    private synchronized void write(String gauge, double seconds, long value) throws IOException {
         Files.writeString(
                 directory.resolve("samples.csv"),
                 gauge + "," + (long) seconds + "," + value + "\n",

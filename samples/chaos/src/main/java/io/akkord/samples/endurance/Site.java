@@ -7,7 +7,6 @@ import io.akkord.cluster.process.JavaCommand;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.samples.orders.Releases;
-import io.akkord.samples.support.DiskBytes;
 import io.akkord.samples.support.Place;
 import io.akkord.storage.testkit.S3Server;
 import java.io.IOException;
@@ -67,8 +66,8 @@ final class Site implements AutoCloseable {
         return database;
     }
 
-    long checkpointBytes() {
-        return DiskBytes.of(store.directoryOf(checkpoints));
+    Path checkpointFiles() {
+        return store.directoryOf(checkpoints);
     }
 
     void pruneCode() throws IOException, InterruptedException {
