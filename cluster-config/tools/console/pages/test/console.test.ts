@@ -273,6 +273,8 @@ test("a viewer is refused each action", async () => {
 
 test("an operator finds a workflow, sees why it retries, retries it, signals it and reads its result", async () => {
   await link("Graphs").click();
+  // The page that is left has a search field too, but only one match.
+  await link("Next page").waitFor();
   await page.getByLabel("Search").fill("OF-ADA");
   await sees(/^1 found/);
   await link("order-of-ada").click();
