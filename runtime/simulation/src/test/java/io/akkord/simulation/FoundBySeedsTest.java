@@ -44,4 +44,9 @@ class FoundBySeedsTest {
     void aPureResultIsStillReadAgainAfterAnotherResultWasDeclaredLost() {
         assertThat(new Soak(FaultSet.ALL).run(4237).violation()).isEmpty();
     }
+
+    @Test
+    void aFailedGraphBeginsABranchWhenItsCodeIsReplaced() {
+        assertThat(new Soak(FaultSet.ALL).run(778).violation()).isEmpty();
+    }
 }

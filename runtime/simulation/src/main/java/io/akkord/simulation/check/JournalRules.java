@@ -7,6 +7,7 @@ import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.Timeline;
 import io.akkord.simulation.check.SimTask.Kind;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -164,10 +165,11 @@ public final class JournalRules {
         return paused;
     }
 
-    /** A graph that has failed may be resumed, and may be given other code before, which it takes from its workers. */
+    /** A failed graph may be resumed. Before that it may get new code, for which it releases its workers and begins a branch. */
     private boolean mayFollowEnd(GraphEvent event) {
         boolean preparesRetry = event instanceof GraphEvent.GraphResumed
                 || event instanceof GraphEvent.CodeReplaced
+                || (event instanceof GraphEvent.TimelineEntered entered && entered.firstTask() == Timeline.NO_MARK)
                 || event instanceof GraphEvent.WorkerLost;
         return event instanceof GraphEvent.GraphPruned || (preparesRetry && outcome == GraphStatus.State.FAILED);
     }
