@@ -114,6 +114,8 @@
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
+    <!-- The version that the MQTT client depends on. -->
+    <netty.version>4.1.140.Final</netty.version>
     <kafka.version>4.4.0</kafka.version>
     <snappy-java.version>1.1.10.13</snappy-java.version>
     <avro.version>1.12.2</avro.version>

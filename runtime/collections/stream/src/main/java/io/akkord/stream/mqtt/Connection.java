@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements AutoCloseable {
 
     private static final int TIMEOUT_SECONDS = 10;
+    private static final int CLOSE_SECONDS = 5;
     private static final int KEEP_ALIVE_SECONDS = 20;
 
     private final MqttTopics source;
@@ -33,6 +34,7 @@ final class Connection implements AutoCloseable {
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Mqtt5AsyncClient client;
+    private final ReadControl reads;
     private final Subscriptions subscriptions;
     private final Disposable flow;
     private final CompletableFuture<Mqtt5ConnAck> answer;
@@ -44,6 +46,7 @@ final class Connection implements AutoCloseable {
         this.source = source;
         this.settings = settings;
         this.client = client(source, settings);
+        this.reads = new ReadControl(client);
         this.subscriptions = new Subscriptions(source, settings, client);
         // The library acknowledges and discards what nobody listens to, so this begins before the connection and ends
         // after it.
@@ -119,7 +122,8 @@ final class Connection implements AutoCloseable {
                 warnOfQos(publish);
             }
             arrivals.add(Publishes.toMessage(publish));
-        } catch (InterruptedException | IllegalAccessException | RuntimeException | OutOfMemoryError e) {
+            reads.received();
+        } catch (InterruptedException | IllegalAccessException | RuntimeException | LinkageError | OutOfMemoryError e) {
             abort(e);
         }
     }
@@ -182,13 +186,14 @@ final class Connection implements AutoCloseable {
                 // The log does not know yet that the session is new, so the next connection must find none either.
                 client.disconnectWith().sessionExpiryInterval(0).send();
             }
+            reads.discardTheRest();
         });
         ended.thenRun(() -> {
                     subscriptions.cancel();
                     flow.dispose();
                 })
                 .copy()
-                .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 }

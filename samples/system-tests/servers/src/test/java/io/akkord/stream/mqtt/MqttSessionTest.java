@@ -8,13 +8,17 @@ import com.hivemq.client.mqtt.datatypes.MqttQos;
 import io.akkord.samples.sensors.Uplink;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.value.StreamException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,14 +64,87 @@ class MqttSessionTest extends MqttFixture {
         readBacklog(200_000);
     }
 
-    private void readBacklog(int count) throws Exception {
+    @Test
+    @Tag("release")
+    void aWorkerThatStopsInTheMiddleOfALargeBacklogLeavesNothingToRepeat() throws Exception {
+        int count = 100_000;
+        queue(count);
+        try (Worker first = new Worker()) {
+            first.readUntil(() -> !stream.records.isEmpty());
+        }
+
+        assertThat(new Worker().readUpTo(Integer.toString(count - 1))).isEqualTo(numbers(count));
+    }
+
+    private void queue(int count) throws Exception {
         startBroker("max_queued_messages 0");
         new Worker().batch().close();
         publish("a/1", numbers(count));
+    }
+
+    private void readBacklog(int count) throws Exception {
+        queue(count);
         Worker worker = new Worker();
         worker.call(() -> source.survey(stream));
 
         assertThat(worker.readUntil(() -> stream.records.size() >= count)).isEqualTo(numbers(count));
+    }
+
+    @Test
+    void aBrokerThatIgnoresTheReceiveMaximumGetsEveryAcknowledgementOnOneConnection() throws Exception {
+        int count = 200_000;
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            CompletableFuture<Integer> acknowledged =
+                    CompletableFuture.supplyAsync(() -> sendAtOnce(server, count), task -> new Thread(task).start());
+            workerOf(server).batch();
+
+            assertThat(acknowledged.get()).isEqualTo(count);
+        }
+    }
+
+    /** Sends the smallest messages there are on one connection, and counts the acknowledgements until it ends. */
+    private static int sendAtOnce(ServerSocket server, int count) {
+        ByteBuffer backlog = ByteBuffer.allocate(8 * count);
+        for (int number = 0; number < count; number++) {
+            backlog.put(new byte[] {0x32, 6, 0, 1, 'a'})
+                    .putShort((short) (number % 65_535 + 1))
+                    .put((byte) 0);
+        }
+        int acknowledged = 0;
+        try (Socket client = server.accept()) {
+            InputStream in = new BufferedInputStream(client.getInputStream());
+            acceptSession(in, client);
+            CompletableFuture<Void> sent = CompletableFuture.runAsync(
+                    () -> {
+                        try {
+                            client.getOutputStream().write(backlog.array());
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    },
+                    task -> new Thread(task).start());
+            int type;
+            while (acknowledged < count && (type = in.read()) >= 0) {
+                in.skipNBytes(in.read());
+                acknowledged += type == 0x40 ? 1 : 0;
+            }
+            sent.join();
+        } catch (IOException closed) {
+            // The client has reset the connection.
+        }
+        return acknowledged;
+    }
+
+    private static void acceptSession(InputStream in, Socket client) throws IOException {
+        byte[] sessionPresent = {0x20, 3, 1, 0, 0};
+        in.skipNBytes(in.readNBytes(2)[1]);
+        client.getOutputStream().write(sessionPresent);
+    }
+
+    private Worker workerOf(ServerSocket server) {
+        String address = "127.0.0.1:" + server.getLocalPort();
+        source = MqttTopics.of(address, "reader", directory.resolve("log").toString(), "a/#");
+        return new Worker(List.of(directory.toString(), "mqtt:" + address));
     }
 
     @Test
@@ -187,9 +264,7 @@ class MqttSessionTest extends MqttFixture {
     void aSessionThatAnotherClientKeepsTakingOverFailsTheStream() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
             new Thread(() -> endEachConnectionAsTakenOver(server)).start();
-            String address = "127.0.0.1:" + server.getLocalPort();
-            source = MqttTopics.of(address, "reader", directory.resolve("log").toString(), "a/#");
-            Worker worker = new Worker(List.of(directory.toString(), "mqtt:" + address));
+            Worker worker = workerOf(server);
 
             assertThatThrownBy(() -> worker.readUntil(() -> false)).hasMessageContaining("its own client id");
         }
@@ -197,13 +272,11 @@ class MqttSessionTest extends MqttFixture {
 
     /** Mosquitto sends this reason code only in newer releases than Debian's. */
     private static void endEachConnectionAsTakenOver(ServerSocket server) {
-        byte[] sessionPresent = {0x20, 3, 1, 0, 0};
         byte[] sessionTakenOver = {(byte) 0xe0, 2, (byte) 0x8e, 0};
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
                 InputStream in = client.getInputStream();
-                in.skipNBytes(in.readNBytes(2)[1]);
-                client.getOutputStream().write(sessionPresent);
+                acceptSession(in, client);
                 in.readNBytes(1);
                 client.getOutputStream().write(sessionTakenOver);
                 in.readAllBytes();
