@@ -35,8 +35,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The gateways of a cluster as one actor system reaches them. What is sent goes to one of them until that does not answer.
- * Safe for use by several threads.
+ * The gateways of a cluster as one actor system reaches them. What is sent goes to one of them until that does not answer,
+ * and then to the next whose node answers probes. Safe for use by several threads.
  */
 final class ActorGateways implements Gateways {
 
@@ -98,7 +98,18 @@ final class ActorGateways implements Gateways {
     /** The way that a message goes now, for {@link #avoid}. */
     @Override
     public int way() {
-        return next.get();
+        int way = next.get();
+        return knock.isSilent(at(way)) ? next.updateAndGet(this::firstAnswering) : way;
+    }
+
+    /** If all nodes are silent, each is tried in turn. */
+    private int firstAnswering(int from) {
+        for (int way = from; way != from + all.size(); way++) {
+            if (!knock.isSilent(at(way))) {
+                return way;
+            }
+        }
+        return from;
     }
 
     @Override

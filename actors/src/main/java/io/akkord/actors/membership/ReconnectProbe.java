@@ -1,10 +1,13 @@
 package io.akkord.actors.membership;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -24,6 +27,7 @@ public final class ReconnectProbe {
     private final ActorSystem<?> system;
     private final List<? extends ActorRef<?>> others;
     private final Consumer<String> misfit;
+    private final Set<Address> silent = ConcurrentHashMap.newKeySet();
     private @Nullable CompletionStage<Void> met;
     private final AtomicLong last = new AtomicLong(System.nanoTime() - PAUSE_NANOS);
 
@@ -58,9 +62,22 @@ public final class ReconnectProbe {
         return CompletableFuture.completedStage(null);
     }
 
+    /** Whether the last probe of this actor's node that has ended was not answered. */
+    public boolean isSilent(ActorRef<?> other) {
+        return !silent.isEmpty() && silent.contains(other.path().address());
+    }
+
     private CompletableFuture<Void> at(ActorRef<?> other) {
-        return VersionAnnouncement.misfit(system, other.path().address())
-                .thenAccept(found -> found.ifPresent(misfit))
+        Address node = other.path().address();
+        return VersionAnnouncement.askMisfit(system, node)
+                .thenAccept(found -> {
+                    silent.remove(node);
+                    found.ifPresent(misfit);
+                })
+                .exceptionally(unanswered -> {
+                    silent.add(node);
+                    return null;
+                })
                 .toCompletableFuture();
     }
 }

@@ -69,12 +69,16 @@ public final class VersionAnnouncement {
      * @return why this node and that one must exchange nothing, and what to do; empty if they may, or if it does not answer
      */
     public static CompletionStage<Optional<String>> misfit(ActorSystem<?> system, Address coordinator) {
+        return askMisfit(system, coordinator).exceptionally(unanswered -> Optional.empty());
+    }
+
+    /** As {@link #misfit}, but fails if the coordinator does not answer. */
+    static CompletionStage<Optional<String>> askMisfit(ActorSystem<?> system, Address coordinator) {
         return find(system, coordinator, Addresses.GATEWAY)
                 .thenCompose(gateway -> gateway.isEmpty()
                         ? CompletableFuture.completedStage(Optional.<String>empty())
                         : of(system, coordinator).thenApply(build -> own(system)
-                                .refusal("this program", "the cluster at " + Addresses.of(coordinator), build)))
-                .exceptionally(unanswered -> Optional.empty());
+                                .refusal("this program", "the cluster at " + Addresses.of(coordinator), build)));
     }
 
     /** What a node is; fails if it does not answer. */

@@ -13,16 +13,18 @@ import io.akkord.actors.node.Patience;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.execution.client.Gateways;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client of a gateway that ends and starts anew at the same address, as a coordinator does that joins again. */
+/** A client of gateways that end, and start anew at the same address, as a coordinator does that joins again. */
 class GatewayClientTest {
 
     private static final String GATEWAY = "akkord-gateway";
@@ -55,7 +57,7 @@ class GatewayClientTest {
     }
 
     /** A coordinator whose gateway refuses everything, by its name. */
-    private ActorSystem<Void> coordinator(String name) {
+    private ActorSystem<Void> coordinator(String name, int port) {
         ActorSystem<Void> system = system("akkord", port);
         VersionAnnouncement.hang(system);
         system.systemActorOf(
@@ -71,6 +73,10 @@ class GatewayClientTest {
         return system;
     }
 
+    private ActorRef<GatewayCommand> gatewayAt(int port) {
+        return ActorRefResolver.get(outside).resolveActorRef("akka://akkord@127.0.0.1:" + port + "/system/" + GATEWAY);
+    }
+
     @AfterEach
     void end() {
         end(outside);
@@ -83,18 +89,45 @@ class GatewayClientTest {
 
     @Test
     void aGatewayThatEndedInGoodOrderAndStartedAnewAnswersAgain() {
-        ActorRef<GatewayCommand> gateway =
-                ActorRefResolver.get(outside).resolveActorRef("akka://akkord@127.0.0.1:" + port + "/system/" + GATEWAY);
-        try (ActorGatewayClient client = new ActorGatewayClient(outside, List.of(gateway), LONG)) {
-            ActorSystem<Void> first = coordinator("first");
+        try (ActorGatewayClient client = new ActorGatewayClient(outside, List.of(gatewayAt(port)), LONG)) {
+            ActorSystem<Void> first = coordinator("first", port);
             assertThat(Patience.get(client.ask("g", GraphCommand.GetStatus::new)))
                     .isEqualTo(new ClientReply.Refused("first"));
             end(first);
 
-            ActorSystem<Void> second = coordinator("second");
+            ActorSystem<Void> second = coordinator("second", port);
             assertThat(Patience.get(client.ask("g", GraphCommand.GetStatus::new)))
                     .isEqualTo(new ClientReply.Refused("second"));
             end(second);
+        }
+    }
+
+    @Test
+    void aCoordinatorThatIsDownIsSkippedUntilItAnswersAgain() {
+        ActorSystem<Void> first = coordinator("first", port);
+        int otherPort = freePort();
+        try (ActorGatewayClient client =
+                new ActorGatewayClient(outside, List.of(gatewayAt(port), gatewayAt(otherPort)), LONG)) {
+            // A refusal is passed on only when the probes of both coordinators have ended.
+            assertThat(Patience.get(client.ask("g", GraphCommand.GetStatus::new)))
+                    .isEqualTo(new ClientReply.Refused("first"));
+
+            // This is what follows each try of a call that waits for a slow task.
+            Gateways gateways = client.gateways();
+            gateways.avoid(gateways.way());
+            CompletionStage<ClientReply> onlyTry = gateways.ask(
+                    gateways.way(),
+                    replyTo -> new GatewayCommand.ToGraph("g", new GraphCommand.GetStatus(replyTo)),
+                    Duration.ofSeconds(20));
+            assertThat(Patience.get(onlyTry)).isEqualTo(new ClientReply.Refused("first"));
+
+            ActorSystem<Void> second = coordinator("second", otherPort);
+            end(first);
+            assertThat(Patience.get(client.ask("g", GraphCommand.GetStatus::new)))
+                    .isEqualTo(new ClientReply.Refused("second"));
+            end(second);
+        } finally {
+            end(first);
         }
     }
 }
