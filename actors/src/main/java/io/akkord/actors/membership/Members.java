@@ -2,12 +2,19 @@ package io.akkord.actors.membership;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.ClusterEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Subscribe;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /** The members of a node's cluster, as it knows them now. For any thread. */
@@ -32,6 +39,24 @@ public final class Members {
                         .map(Member::address)
                         .sorted(Comparator.comparing(Addresses::of))
                         .toList();
+    }
+
+    /** Tells the listener, which must not block, of each coordinator that is removed from now on. */
+    public static void onCoordinatorRemoved(ActorSystem<?> system, Consumer<Member> listener) {
+        if (Addresses.isAlone(system)) {
+            return;
+        }
+        Behavior<ClusterEvent.MemberRemoved> behavior = Behaviors.receiveMessage(removed -> {
+            if (removed.member().hasRole("coordinator")) {
+                listener.accept(removed.member());
+            }
+            return Behaviors.same();
+        });
+        Cluster.get(system)
+                .subscriptions()
+                .tell(Subscribe.create(
+                        system.systemActorOf(behavior, "akkord-removals-" + UUID.randomUUID(), Props.empty()),
+                        ClusterEvent.MemberRemoved.class));
     }
 
     /** Addresses of the coordinators whose heartbeats this node misses. Workers are judged by their leases instead. */

@@ -16,7 +16,9 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What the other coordinators of one actor system say about their checkpoint stores. Their answers hold until the coordinators
@@ -28,6 +30,7 @@ final class CoordinatorStores implements RowClient.Servers, StoreDatabase.Peers 
     private static final long INCOMPLETE_NANOS = 10_000_000_000L;
 
     private final NodePlan plan;
+    private final Map<HostPort, InetSocketAddress> transferPorts = new ConcurrentHashMap<>();
     private volatile ActorSystem<?> system;
     private List<Member> asked = List.of();
     private List<ProbeResult> answers = List.of();
@@ -97,12 +100,23 @@ final class CoordinatorStores implements RowClient.Servers, StoreDatabase.Peers 
             doubt();
         }
         List<InetSocketAddress> servers = new ArrayList<>();
-        greetings.stream()
-                .filter(its -> its.servesRows().orElse(false))
-                .flatMap(its -> its.transfer().stream())
-                .forEach(at -> servers.add(InetSocketAddress.createUnresolved(at.host(), at.port())));
+        for (ProbeResult visit : answers) {
+            visit.greeting()
+                    .filter(its -> its.servesRows().orElse(false))
+                    .flatMap(Greeting::transfer)
+                    .map(at -> InetSocketAddress.createUnresolved(at.host(), at.port()))
+                    .ifPresent(server -> {
+                        servers.add(server);
+                        transferPorts.put(visit.coordinator(), server);
+                    });
+        }
         Collections.shuffle(servers);
         return servers;
+    }
+
+    /** Returns the transfer port of a coordinator that has left, if it was ever found. It does not wait. */
+    Optional<InetSocketAddress> forget(Member coordinator) {
+        return Optional.ofNullable(transferPorts.remove(addressOf(coordinator)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.akkord.cluster.check;
 
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.membership.Members;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.settings.HostPort;
@@ -80,7 +81,10 @@ public final class SharedStore {
         stores.follow(system);
         database.compareWith(stores);
         if (!plan.is(Role.COORDINATOR)) {
-            database.connect(new RowClient(plan.settings().transfer().handshake(), stores));
+            CoordinatorStores servers = stores;
+            RowClient rows = new RowClient(plan.settings().transfer().handshake(), servers);
+            Members.onCoordinatorRemoved(system, left -> servers.forget(left).ifPresent(rows::abandon));
+            database.connect(rows);
         }
     }
 

@@ -32,28 +32,30 @@ final class PeerConnection implements AutoCloseable {
     }
 
     private final InetSocketAddress peer;
-    private final Socket socket;
+    private final Socket plain;
     private final DataInputStream in;
     private final DataOutputStream out;
     private long idleSinceNanos;
 
-    private PeerConnection(InetSocketAddress peer, Socket socket) throws IOException {
+    private PeerConnection(InetSocketAddress peer, Socket plain, Socket socket, Duration silence) throws IOException {
         this.peer = peer;
-        this.socket = socket;
+        this.plain = plain;
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
-        this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
+        this.out = new DataOutputStream(new BufferedOutputStream(
+                new TimedOutput(socket.getOutputStream(), silence, this::close), BUFFER_BYTES));
     }
 
-    static PeerConnection open(InetSocketAddress peer, Handshake handshake, Duration connect, Duration read)
+    /** @param silence how long the peer may send nothing of a response, or take nothing of a request */
+    static PeerConnection open(
+            Socket plain, InetSocketAddress peer, Handshake handshake, Duration connect, Duration silence)
             throws IOException {
         String host = peer.getHostString();
         int port = peer.getPort();
-        Socket plain = new Socket();
         try {
             plain.connect(NodeAddresses.of(host, port), (int) connect.toMillis());
             plain.setTcpNoDelay(true);
-            plain.setSoTimeout((int) read.toMillis());
-            return new PeerConnection(peer, handshake.connect(plain, host, port));
+            plain.setSoTimeout((int) silence.toMillis());
+            return new PeerConnection(peer, plain, handshake.connect(plain, host, port), silence);
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
@@ -98,8 +100,9 @@ final class PeerConnection implements AutoCloseable {
         return System.nanoTime() - idleSinceNanos;
     }
 
+    /** Closes the socket below TLS, because closing an {@code SSLSocket} waits for a silent peer for another read timeout. */
     @Override
     public void close() {
-        TransferServer.closeQuietly(socket);
+        TransferServer.closeQuietly(plain);
     }
 }

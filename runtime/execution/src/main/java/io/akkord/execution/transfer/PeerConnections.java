@@ -3,6 +3,7 @@ package io.akkord.execution.transfer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ final class PeerConnections implements AutoCloseable {
     private static final long FORGOTTEN_NANOS = 600_000_000_000L;
 
     interface Opener {
-        PeerConnection open(InetSocketAddress peer) throws IOException;
+        PeerConnection open(Socket unconnected, InetSocketAddress peer) throws IOException;
     }
 
     /** Sends requests and reads their responses to the end. */
@@ -57,6 +59,7 @@ final class PeerConnections implements AutoCloseable {
     private final Deque<PeerConnection> idle = new ArrayDeque<>();
 
     private final Set<PeerConnection> used = new HashSet<>();
+    private final Map<Socket, InetSocketAddress> opening = new ConcurrentHashMap<>();
     private boolean isSweepScheduled;
     private volatile boolean closed;
 
@@ -69,19 +72,44 @@ final class PeerConnections implements AutoCloseable {
 
     /** @param askedNanos when the fetch began to wait */
     <T> T use(InetSocketAddress peer, long askedNanos, Exchange<T> exchange) throws IOException {
-        Long failedAt = notReached.get(peer);
-        if (closed || (failedAt != null && failedAt - askedNanos > 0)) {
-            throw new NotReached("a recent connection attempt failed", null);
-        }
+        requireReachable(peer, askedNanos);
         PeerConnection kept = takeIdle(peer);
         if (kept != null) {
             try {
                 return use(kept, exchange);
             } catch (PeerConnection.EndedEarly e) {
                 // The peer had closed the idle connection, or restarted: a new one decides.
+                requireReachable(peer, askedNanos);
             }
         }
         return use(open(peer), exchange);
+    }
+
+    private void requireReachable(InetSocketAddress peer, long askedNanos) throws NotReached {
+        Long failedAt = notReached.get(peer);
+        if (closed || (failedAt != null && failedAt - askedNanos > 0)) {
+            throw new NotReached("a recent connection attempt failed", null);
+        }
+    }
+
+    /** Fails the exchanges with a peer that is known to be lost, so that they do not wait for their timeouts. */
+    synchronized void abort(InetSocketAddress peer) {
+        markNotReached(peer);
+        opening.forEach((socket, to) -> {
+            if (to.equals(peer)) {
+                TransferServer.closeQuietly(socket);
+            }
+        });
+        Stream.concat(idle.stream(), used.stream())
+                .filter(connection -> connection.peer().equals(peer))
+                .forEach(PeerConnection::close);
+        idle.removeIf(connection -> connection.peer().equals(peer));
+    }
+
+    private void markNotReached(InetSocketAddress peer) {
+        long now = System.nanoTime();
+        notReached.values().removeIf(at -> now - at > FORGOTTEN_NANOS);
+        notReached.put(peer, now);
     }
 
     private <T> T use(PeerConnection connection, Exchange<T> exchange) throws IOException {
@@ -121,16 +149,18 @@ final class PeerConnections implements AutoCloseable {
     }
 
     private PeerConnection open(InetSocketAddress peer) throws NotReached {
+        Socket socket = new Socket();
+        opening.put(socket, peer);
         try {
-            PeerConnection connection = opener.open(peer);
+            PeerConnection connection = opener.open(socket, peer);
             notReached.remove(peer);
             opened(connection);
             return connection;
         } catch (IOException e) {
-            long now = System.nanoTime();
-            notReached.values().removeIf(at -> now - at > FORGOTTEN_NANOS);
-            notReached.put(peer, now);
+            markNotReached(peer);
             throw new NotReached(e.toString(), e);
+        } finally {
+            opening.remove(socket);
         }
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowClient implements FileRows {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration READ = Duration.ofSeconds(15);
+    private static final Duration SILENCE = Duration.ofSeconds(15);
     private static final Duration MOST_IDLE = Duration.ofSeconds(20);
 
     /** Finds the transfer ports of the coordinators that serve rows. */
@@ -38,11 +38,23 @@ public final class RowClient implements FileRows {
     private volatile boolean isUsed;
 
     public RowClient(Handshake handshake, Servers servers) {
+        this(handshake, servers, SILENCE);
+    }
+
+    RowClient(Handshake handshake, Servers servers, Duration silence) {
         this.servers = servers;
         this.connections = new PeerConnections(
-                peer -> PeerConnection.open(peer, handshake, CONNECT, READ),
+                (socket, peer) -> PeerConnection.open(socket, peer, handshake, CONNECT, silence),
                 MOST_IDLE,
                 sweep -> TransferServer.daemon(sweep, "akkord-rows").start());
+    }
+
+    /** Moves the open requests away from a coordinator that has left the cluster. It does not wait. */
+    public void abandon(InetSocketAddress server) {
+        if (server.equals(lastServer)) {
+            lastServer = null;
+        }
+        connections.abort(server);
     }
 
     @Override

@@ -30,7 +30,10 @@ public final class TransferClient implements ResultClient, AutoCloseable {
      * @param readTimeout time without a single byte after which a peer is given up
      */
     public TransferClient(Handshake handshake, int threads, Duration connectTimeout, Duration readTimeout) {
-        this(peer -> PeerConnection.open(peer, handshake, connectTimeout, readTimeout), threads, MOST_IDLE);
+        this(
+                (socket, peer) -> PeerConnection.open(socket, peer, handshake, connectTimeout, readTimeout),
+                threads,
+                MOST_IDLE);
     }
 
     TransferClient(PeerConnections.Opener opener, int threads, Duration mostIdle) {

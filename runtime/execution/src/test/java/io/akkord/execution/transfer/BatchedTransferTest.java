@@ -183,9 +183,9 @@ class BatchedTransferTest {
     }
 
     private TransferClient client(int threads, Duration mostIdle) {
-        PeerConnections.Opener counting = peer -> {
+        PeerConnections.Opener counting = (socket, peer) -> {
             connects.release();
-            return PeerConnection.open(peer, HANDSHAKE, PATIENCE, PATIENCE);
+            return PeerConnection.open(socket, peer, HANDSHAKE, PATIENCE, PATIENCE);
         };
         TransferClient client = new TransferClient(counting, threads, mostIdle);
         opened.add(client);

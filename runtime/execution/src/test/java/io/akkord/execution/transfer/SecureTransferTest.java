@@ -130,6 +130,23 @@ class SecureTransferTest {
     }
 
     @Test
+    void closingAConnectionDoesNotWaitForASilentPeer() throws Exception {
+        Handshake tls = context(member, member);
+        try (SilentServer frozen = new SilentServer(tls)) {
+            Duration forEver = Duration.ofHours(1);
+            PeerConnection connection = PeerConnection.open(new Socket(), frozen.address(), tls, forEver, forEver);
+            int status = connection.ask(out -> {
+                out.writeInt(RowServer.MAGIC);
+                out.writeByte(RowServer.IS_USED);
+                out.writeUTF("");
+            });
+            assertThat(status).isEqualTo(Wire.FOUND);
+
+            assertThat(CompletableFuture.runAsync(connection::close)).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    @Test
     void aClientThatTheServerDoesNotTrustGetsNothing() throws Exception {
         assertRefused(context(member, member), context(stranger, member));
     }
